@@ -1,6 +1,7 @@
 /**
- * The stored list of a batch's changes, with what they replace, and their undoing. A definition or key that
- * somebody has changed meanwhile stays. The list is kept until all others are undone.
+ * Stores the intent of a batch, which lists its changes and the values that they replace, and undoes those
+ * changes. An undo skips any definition or key that somebody has changed since. The intent is kept until all
+ * other changes are undone.
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Definition } from '../protocol/program.ts';
@@ -35,7 +36,7 @@ import { IF_ABSENT, inParts, keyValueOf, writeValue } from './key-values.ts';
 
 const { prefix: INTENT_KEY, schema: batchIntent } = RECORDS.batchIntent;
 
-/** An undoing that fails in one of these ways is not tried again. */
+/** An undo that fails with one of these errors is not retried. */
 const FINAL: ReadonlySet<ProblemType> = new Set([
   'version-conflict',
   'function-in-use',
@@ -127,7 +128,7 @@ export class BatchIntent {
   readonly #deps: BatchDependencies;
   readonly #codec: Codec<Intent>;
   #notUndone: Intent | undefined;
-  /** The store has refused to remove the list of a batch that is complete or undone. */
+  /** Whether the store refused to remove the intent of a batch that is complete or undone. */
   #isLeftOver = false;
   #removing: Promise<void> | undefined;
 
@@ -155,8 +156,8 @@ export class BatchIntent {
   }
 
   /**
-   * Removes the list of a batch that is complete or undone. A refusal, as of a full disk, does not change the
-   * batch's outcome: {@link removeLeftOver} tries again.
+   * Removes the intent of a batch that is complete or undone. If the store refuses (the disk may be full),
+   * the batch's outcome does not change, and {@link removeLeftOver} retries.
    */
   async discard(): Promise<void> {
     this.#isLeftOver = true;
@@ -199,12 +200,14 @@ export class BatchIntent {
     return last !== undefined && (nonce === undefined || last.nonce === nonce);
   }
 
-  /** Whether the last undoing, or the removal of the list, has failed in a way that may pass. */
+  /** Whether the last undo, or the removal of the intent, failed with an error that may be temporary. */
   get isUnsettled(): boolean {
     return this.#notUndone !== undefined || this.#isLeftOver;
   }
 
-  /** Must succeed before the next {@link save}, which replaces the list. */
+  /**
+   * Retries a failed undo or removal. Must succeed before the next {@link save}, which overwrites the intent.
+   */
   async settle(): Promise<Failure | undefined> {
     const failure = this.#notUndone && (await this.undo(this.#notUndone));
     return failure ?? this.removeLeftOver()?.then(() => undefined, failureOfRefusal);
@@ -217,7 +220,7 @@ export class BatchIntent {
     const failure = failures.find(
       (candidate) => candidate !== undefined && !FINAL.has(candidate.type),
     );
-    // Whatever is saved from now on, this batch has failed.
+    // Clear the fields that `isComplete` checks, so that no later save can make this batch look complete.
     const failed = { ...intent, dag: '', trigger: undefined };
     this.#notUndone = failure && failed;
     await (failure === undefined ? this.discard() : this.save(failed).catch(ignoreRefusal));
@@ -266,7 +269,7 @@ export class BatchIntent {
     const { name: key, before } = made;
     const capsule = await gateway.get(key);
     const now = keyValueOf(key, capsule);
-    // The replacement of a lattice may have ended between its delete and its write.
+    // Replacing a lattice takes a delete and a write, and may have been interrupted between them.
     if (capsule === undefined || now === undefined)
       return before && writeValue(gateway, before, now);
     const etag = etagOf(capsule);

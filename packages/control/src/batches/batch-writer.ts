@@ -36,11 +36,14 @@ import {
 } from './batch-intent.ts';
 import { bytesOfKeys, IF_ABSENT, inParts, type KeyValue, writeValue } from './key-values.ts';
 
-/** Without `before` the name must be free. A definition must still be `before` when it is replaced. */
+/**
+ * A change with its precondition. Without `before`, the name must be free. Otherwise the stored definition
+ * must still equal `before`.
+ */
 export interface Change<Draft, Before = Draft> {
   readonly draft: Draft;
   readonly before?: Before | undefined;
-  /** The last version of the deleted definition that comes back. */
+  /** If the change restores a deleted definition, the last version of that definition. */
   readonly continues?: VersionReference | undefined;
 }
 
@@ -49,13 +52,13 @@ export type Names = Readonly<Record<'functions' | 'dags' | 'triggers', readonly 
 export interface Batch {
   readonly keys: readonly Change<KeyValue>[];
   readonly functions: readonly Change<FunctionDraft, FunctionDefinition>[];
-  /** Each after its sub-DAGs. */
+  /** Ordered so that each DAG follows its sub-DAGs. */
   readonly dags: readonly Change<DagDraft, Dag>[];
-  /** With `enabled`, and the current names of their targets. */
+  /** Each body has `enabled` set, and uses the current name of its target. */
   readonly triggers: readonly NamedBody[];
   /** The ids of deleted triggers that come back. */
   readonly triggerIds?: ReadonlyMap<string, string> | undefined;
-  /** To be deleted, each DAG before its sub-DAGs. Needs `history`. */
+  /** The names to delete, each DAG before its sub-DAGs. Requires `history`. */
   readonly removed?: Names | undefined;
   /** Present for a deploy or a rollback, which is complete only when this is saved. */
   readonly history?: HistoryChange | undefined;
@@ -69,10 +72,10 @@ export interface WriteOptions {
 
 /** A record's size on disk beyond its content. */
 const RECORD_BYTES = 256;
-/** The intent is one record, and has all that the batch replaces. */
+/** Limits the size of the intent, which is a single record with everything that the batch replaces. */
 const REPLACED_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Each try reads all keys of the batch, so the pauses grow. */
+/** Backs off between retries, because each one reads all keys of the batch. */
 const undoPauseMs = (failures: number): number => backOffMs(failures, 500, 60_000);
 
 const conditional = <Draft>({ draft, before, continues }: Change<Draft, Definition>) => ({
@@ -119,7 +122,7 @@ export class BatchWriter {
     deps.catalog.beforeEachChange(() => this.#intent.removeLeftOver());
   }
 
-  /** Call before the space takes requests. An undoing that fails is tried again until `term` aborts. */
+  /** Call before the space takes requests. A failed undo is retried until `term` aborts. */
   async undoInterrupted(term: AbortSignal): Promise<void> {
     this.#term = term;
     await this.#intent.recover();
@@ -148,7 +151,7 @@ export class BatchWriter {
         Object.values(this.#deletedBy(batch)).flat(),
       );
       const { disk } = this.#deps.cluster;
-      // With room for the undoing too, a disk seldom fills half way.
+      // Reserve room for an undo too, so that the disk rarely fills up in the middle of a batch.
       const needed = bytes.written + 2 * bytes.replaced + count * RECORD_BYTES;
       const failure =
         (await this.#checkLimits(batch, bytes)) ??
@@ -158,7 +161,10 @@ export class BatchWriter {
     });
   }
 
-  /** A full disk refuses the undoing too. Half of the batch must not stay once there is room again. */
+  /**
+   * Retries a failed undo in the background. A full disk refuses the undo too, and a partial batch must not
+   * remain once there is room again.
+   */
   #keepUndoing(): void {
     if (this.#isUndoing || this.#term === undefined || !this.#intent.isUnsettled) return;
     this.#isUndoing = true;
@@ -249,15 +255,16 @@ export class BatchWriter {
   }
 
   /**
-   * The answer must say what a restart would find. If a restart would keep the batch, it has succeeded even
-   * if its list cannot be removed. Otherwise the removal completes it, and a refusal fails it.
+   * Completes the batch, so that the response matches what a restart would find. If a restart would keep the
+   * batch, it has succeeded even if its intent cannot be removed. Otherwise removing the intent completes it,
+   * and it fails if the store refuses that.
    */
   async #complete({ history }: Batch, intent: Intent): Promise<undefined> {
     const isKept = history === undefined && this.#intent.isComplete(intent);
     await (isKept ? this.#intent.discard() : this.#intent.remove(history));
   }
 
-  /** Notes each key in `tried` that it may have changed. */
+  /** Performs the writes of the batch, and adds each key that may have changed to `tried`. */
   async #steps(
     batch: Batch,
     { nonce, deleted, actor }: Intent & Pick<WriteOptions, 'actor'> & { readonly nonce: string },

@@ -72,7 +72,9 @@ interface ImportOptions extends DraftOptions, WriteOptions {
   readonly isDryRun: boolean;
   /** The sender's lists and exports leave Python functions out, so its `prune` must not delete them. */
   readonly keepsPython?: boolean | undefined;
-  /** The sender knows no editions, so one that a stored definition has must not stop its deploy. */
+  /**
+   * The sender does not know about editions, so the edition of a stored definition must not block its deploy.
+   */
   readonly onlyWarns?: boolean | undefined;
 }
 
@@ -100,7 +102,10 @@ const dagsOf = ({ dag, dags = [] }: Body) => (dag === undefined ? dags : [dag, .
 
 export class BundleImporter {
   readonly #deps: ImporterDependencies;
-  /** The digest of a body that gave this version. So a folder's deployment builds only what was edited. */
+  /**
+   * The digest of the body from which each version was built, so that a deploy rebuilds only edited
+   * functions.
+   */
   readonly #builtFrom = new WeakMap<FunctionDefinition, string>();
 
   constructor(deps: ImporterDependencies) {
@@ -122,7 +127,7 @@ export class BundleImporter {
         indexWarnings.push({ index: index.name, ...warning });
     }
     if (!options.isDryRun) {
-      // A bundle that is refused must leave no index.
+      // Do a dry run first, so that a refused bundle leaves no index behind.
       const trial =
         plan.value.added.length > 0 && (await this.#write(body, { ...options, isDryRun: true }));
       if (trial !== false && !trial.ok) return trial;
@@ -189,13 +194,15 @@ export class BundleImporter {
     return projectDetailsIn(this.#deps);
   }
 
-  /** Undoes the last deploy: of the project, or for an empty one the last that named none. */
+  /**
+   * Undoes the project's last deploy. If `project` is empty, undoes the last deploy that named no project.
+   */
   async rollBack(
     options: Pick<ImportOptions, 'isDryRun' | 'actor'>,
     project?: string,
   ): Promise<Result<BundleImported>> {
     const { cluster } = this.#deps;
-    // The indexes are ready before the functions that ask them, and a refused rollback builds none.
+    // Build the indexes before restoring the functions that query them, but only if the rollback is valid.
     const trial = await planRollback(this.#deps, project);
     const plan = trial.ok ? await planIndexesBack(cluster, trial.value.undone) : undefined;
     if (plan?.ok === false) return plan;
@@ -249,7 +256,9 @@ export class BundleImporter {
     return succeed(drafts);
   }
 
-  /** `BatchWriter` then saves each definition only if it is still the one that the plan has seen. */
+  /**
+   * Checks `ifMatch`. `BatchWriter` later saves each definition only if it has not changed since the plan.
+   */
   #conflictOf({ ifMatch = {} }: Body): Failure | undefined {
     for (const [path, etag] of Object.entries(ifMatch)) {
       const [, kind, name] = /^(function|dag)s\/(.+)$/u.exec(path) ?? [];
@@ -337,7 +346,8 @@ export class BundleImporter {
       this.#deps.catalog.functions.named(name)?.language !== 'python';
     const removed = beyond && { ...beyond, functions: beyond.functions.filter(mayGo) };
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
-    // After the plan, so that no save can slip in between, and before its faults, which it may explain.
+    // Check after planning, so that no save can slip in between, and before reporting the plan's errors,
+    // which a conflict may have caused.
     const conflict = this.#conflictOf(body);
     if (conflict !== undefined) return fail(conflict);
     if (!planned.ok) return planned;
@@ -416,7 +426,9 @@ export class BundleImporter {
     return succeed({ ...batch, answer, history });
   }
 
-  /** Edited functions are built together, wherever they are in the list. None begins after a failure. */
+  /**
+   * Builds the edited functions concurrently, wherever they are in the list. No build starts after a failure.
+   */
   #draftsOf({ functions = [] }: Body, options: DraftOptions): Promise<Result<Built>[]> {
     const inTurn = fewAtATime(DRAFTS_AT_ONCE);
     let failed: Result<Built> | undefined;

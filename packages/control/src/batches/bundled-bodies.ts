@@ -27,7 +27,7 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     memoryMb,
     ...sortedSettingsOf(definition),
     export: definition.export,
-    // Another server does not know that this name has run with ports.
+    // The server that imports the bundle does not know that this function used to run with ports.
     form: definition.runsAs === 'ports' ? 'ports' : definition.form,
     packages: packages && sorted(Object.entries(packages)),
     hashes: definition.hashes && sorted(Object.entries(definition.hashes)),
@@ -52,7 +52,9 @@ export function bundledDag(dag: DagDraft): ItemOf<'dags'> {
   };
 }
 
-/** `enabled` only if it is false: a deployment must not switch on what somebody has switched off since. */
+/**
+ * Includes `enabled` only if it is false, so that a deploy never re-enables a trigger that somebody disabled.
+ */
 export function bundledTrigger(triggers: Triggers, trigger: Trigger): ItemOf<'triggers'> {
   const { enabled, ...body } = triggers.bodyOf(trigger);
   return { name: trigger.name, ...body, enabled: enabled ? undefined : false };

@@ -1,6 +1,7 @@
 /**
- * The indexes of a bundle. They are ready before its functions change, so that none meets an index that is
- * still being built. `prune` deletes none, and a rollback only one whose name it needs.
+ * Plans and builds the indexes of a bundle. They are ready before its functions change, so that no function
+ * queries an index that is still being built. `prune` never deletes an index, and a rollback deletes an index
+ * only if it needs the name.
  */
 import type { BundleImported, ConflictChoice } from '@stormglass/contract';
 import { fail, isSameIndex, type NamedIndex, type Result, succeed } from '@stormglass/core';
@@ -9,18 +10,18 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { Deploy } from '../tables/change-records.ts';
 import { unlessEmpty } from './import-plan.ts';
 
-/** Less than a command waits for an answer. */
+/** Shorter than the command line's timeout for a response. */
 const WAIT_MS_MAX = 9 * 60_000;
 const PAUSE_MS_MAX = 250;
 
 export interface IndexPlan {
-  /** The bundle's indexes, less those whose name has another definition. */
+  /** The bundle's indexes, except those whose name is taken by a different definition. */
   readonly wanted: readonly NamedIndex[];
   readonly added: readonly NamedIndex[];
   readonly kept: readonly NamedIndex[];
   /** The indexes that the space has now. */
   readonly present: readonly NamedIndex[];
-  /** The names of `added` that another definition has to leave first. */
+  /** The names in `added` whose current, different index must be deleted first. */
   readonly replaced?: readonly string[];
 }
 
@@ -42,8 +43,8 @@ export async function planIndexes(
 }
 
 /**
- * Plans to bring back the indexes of the deploy before the last. One whose name the last deploy has given
- * another definition is replaced, and one that anybody else has changed is kept.
+ * Plans to restore the indexes of the deploy before the last. An index that the last deploy redefined is
+ * replaced. An index that anybody else changed is kept.
  */
 export async function planIndexesBack(
   cluster: ControlCluster,
@@ -69,7 +70,7 @@ export async function planIndexesBack(
   return succeed({ wanted, added: added.value, kept, present, replaced: names });
 }
 
-/** Resolves when all are ready. */
+/** Resolves when all wanted indexes are ready. */
 export async function buildIndexes(
   { gateway, ports }: ControlCluster,
   { wanted, replaced = [] }: IndexPlan,

@@ -1,6 +1,6 @@
 /**
- * The last deploys of a space, and the project that has deployed each name last. A deploy has what its names
- * meant just before it, which a rollback brings back.
+ * Stores the recent deploys of a space, and which project last deployed each name. A deploy's record says
+ * what its names referred to just before it, so that a rollback can restore that.
  */
 import type { ProjectDetail } from '@stormglass/contract';
 import type { StoreEntry } from '@stormglass/runtime';
@@ -13,7 +13,9 @@ import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 const { prefix: PREFIX, schema: deployRecord } = RECORDS.deploys;
 const { prefix: PROJECTS_KEY, schema: projectsRecord } = RECORDS.projects;
 const { prefix: EXCLUSIVE_KEY, schema: exclusiveRecord } = RECORDS.exclusiveProjects;
-/** For each project, so that one which is deployed at each save leaves the others their way back. */
+/**
+ * Counted per project, so that a project that deploys on every save does not push out the others' history.
+ */
 const DEPLOYS_KEPT = 20;
 const DEPLOYS_KEPT_IN_ALL = 200;
 const NUMBER_DIGITS = 10;
@@ -69,7 +71,7 @@ export async function projectsIn(deps: BatchDependencies): Promise<Projects> {
   return projects;
 }
 
-/** @param changes `undefined` leaves a name to no project */
+/** @param changes a project of `undefined` means that the name no longer belongs to any project */
 export function entriesOfProjects(
   deps: BatchDependencies,
   before: Projects,
@@ -87,7 +89,7 @@ export function entriesOfProjects(
 const exclusiveCodecIn = ({ cluster }: BatchDependencies) =>
   cluster.ports.codecOf((stored) => exclusiveRecord.parse(stored));
 
-/** With the names that exist now. */
+/** Loads the exclusive projects, each with the current names of its definitions that still exist. */
 export async function exclusiveIn(deps: BatchDependencies): Promise<Exclusive> {
   const bytes = await deps.cluster.ownStore.load(EXCLUSIVE_KEY);
   const stored = bytes === undefined ? [] : [...exclusiveCodecIn(deps).decode(bytes)];
@@ -144,8 +146,8 @@ export async function changeAdding(
 }
 
 /**
- * The deploys that a rollback of the project may undo. One that names no project counts for the project
- * that has its names, as after an upgrade, and otherwise for those that have deployed nothing.
+ * The deploys that a rollback of the project may undo. A deploy without a project, such as one from before an
+ * upgrade, counts for the project that owns its names, or else for projects that have deployed nothing.
  */
 function deploysOf(
   deps: BatchDependencies,
@@ -170,7 +172,7 @@ function deploysOf(
   });
 }
 
-/** The deploy that a project's next one follows. */
+/** Loads the project's newest deploy, which its next deploy will follow. */
 export async function loadNewestDeploy(
   deps: BatchDependencies,
   projects: Projects,

@@ -1,5 +1,6 @@
 /**
- * The fields of a deploy's answer that say where the server runs something else than the folder names.
+ * The fields of a deploy's response that report where the server's behavior differs from what the folder asks
+ * for.
  */
 import type { BundleImported, FunctionBody } from '@stormglass/contract';
 import { formOf, MAIN_SPACE, SPACE_LIMITS, type SpaceId } from '@stormglass/core';

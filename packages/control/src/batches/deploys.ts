@@ -35,7 +35,7 @@ type Named = readonly { readonly name: string }[];
 
 const namesOf = (list: Named): string[] => list.map(({ name }) => name);
 
-/** The project that deploys, if it has a name, and those of the space's names. */
+/** The deploying project, if it has a name, and the projects that own the space's names. */
 export interface Deployer {
   readonly project: string | undefined;
   readonly folder?: string | undefined;
@@ -48,7 +48,7 @@ export interface Deployer {
 const NO_PROJECTS = { projects: new Map(), exclusive: new Map() };
 const NAMES_LISTED_MAX = 10;
 
-/** The other project that has the name. An exclusive one also has those that it shares with their owner. */
+/** The other project that owns the name, if any. An exclusive project also owns the names that it shares. */
 function otherProjectOf(
   { project, projects, exclusive }: Deployer,
   path: string,
@@ -61,13 +61,15 @@ function otherProjectOf(
 const isOfAnother = (deployer: Deployer, path: string): boolean =>
   otherProjectOf(deployer, path) !== undefined;
 
-/** Whether the name is another project's, and only `takeOver` would take it. */
+/** Whether the name belongs to another project and can be taken only with `takeOver`. */
 function isWithheld(deployer: Deployer, path: string): boolean {
   const other = deployer.takesOver === true ? undefined : otherProjectOf(deployer, path);
   return other !== undefined && (deployer.isExclusive === true || deployer.exclusive.has(other));
 }
 
-/** A folder without a project, such as an export, takes no project's name that it leaves as it is. */
+/**
+ * The names that a deploy claims. A folder without a project, such as an export, claims no unchanged names.
+ */
 const pathsTakenBy = (
   { created, updated, unchanged }: BundleImported,
   deployer: Deployer,
@@ -85,7 +87,7 @@ const withProjects = (deployer: Deployer, names: readonly string[]) =>
     return project === undefined ? [] : { name, project };
   });
 
-/** The reason to stop a deploy that would replace what an exclusive project neither takes nor gives. */
+/** Refuses a deploy that would replace another project's definition, if either project is exclusive. */
 export function checkTakeOver(
   { updated }: BundleImported,
   deployer: Deployer,
@@ -109,7 +111,7 @@ export function checkTakeOver(
   };
 }
 
-/** The exclusive projects after a deploy. The others lose the names that it takes. */
+/** The exclusive projects after a deploy. Other projects lose the names that the deploy takes. */
 function exclusiveAfter(
   { project, exclusive, isExclusive, takesOver }: Deployer,
   answer: BundleImported,
@@ -129,7 +131,7 @@ function exclusiveAfter(
   return after;
 }
 
-/** The names that the space has and the drafts lack, but for those of other projects. */
+/** The names that exist in the space but not in the drafts, except names that belong to other projects. */
 export function namesBeyond(
   { catalog, triggers }: BatchDependencies,
   drafts: Drafts,
@@ -186,8 +188,8 @@ export async function ofOtherFolderIn(
 }
 
 /**
- * Notes what the names of a deploy mean now, and gives them to its project. A deploy that changes nothing
- * is not remembered.
+ * Records what the names of a deploy refer to before it, and assigns them to its project. A deploy that
+ * changes nothing gets no record.
  */
 export async function historyOfDeploy(
   deps: BatchDependencies,
@@ -221,7 +223,7 @@ export async function historyOfDeploy(
       : ofProjects;
     return saved.length === 0 ? undefined : { saved, removed: [] };
   }
-  // An earlier release has not noted a deploy's indexes, so it may have had any that exist.
+  // Earlier releases did not record a deploy's indexes, so assume that it had all existing indexes.
   const indexesBefore =
     last && (last.deploy.indexes ?? (await deps.cluster.gateway.indexes.list()));
   const namesIn = (list: keyof Names) => [...namesOf(drafts[list]), ...(removed?.[list] ?? [])];
@@ -291,7 +293,7 @@ async function versionsOf<T extends Definition>(
   return succeed(versions);
 }
 
-/** A pruned definition continues with its id, by which its versions and API keys know it. */
+/** Gives a restored definition its former id, because its versions and API keys refer to that id. */
 async function continuing<Draft extends { readonly name: string }, T extends Definition>(
   changes: readonly Change<Draft, T>[],
   definitions: Definitions<T>,
@@ -306,8 +308,8 @@ async function continuing<Draft extends { readonly name: string }, T extends Def
 }
 
 /**
- * Brings back what the names of the last deploy meant before it, also where they have changed since.
- * @param asked as {@link lastDeployIn} takes a project
+ * Plans to restore the names of the last deploy to their state before it, even if they have changed since.
+ * @param asked the project, in the form that {@link lastDeployIn} takes
  */
 export async function planRollback(
   deps: BatchDependencies,
@@ -319,7 +321,7 @@ export async function planRollback(
   const last = await lastDeployIn(deps, projects, asked);
   if (last === undefined) return fail(nothingBefore(asked));
   const project = last.deploy.project ?? asked;
-  // Without any project on either side, nothing tells whose deploy this was.
+  // If neither the deploy nor the request names a project, ownership is unknown and is ignored.
   const { deploy, kept } = ownPartOf(last.deploy, {
     project,
     ...(project === undefined ? NO_PROJECTS : { projects, exclusive }),

@@ -38,11 +38,14 @@ export interface Drafts {
   readonly functions: readonly FunctionDraft[];
   readonly dags: readonly DagDraft[];
   readonly triggers: readonly NamedBody[];
-  /** The names to delete, none of which the drafts have. */
+  /** The names to delete. None of them is among the drafts. */
   readonly removed?: Names | undefined;
   readonly onConflict?: ConflictChoice | undefined;
   readonly enableTriggers?: boolean | undefined;
-  /** A deploy refuses new warnings in conditions. An export or a rollback may have those of a release. */
+  /**
+   * A deploy refuses new warnings about conditions. An export or a rollback may keep those of an earlier
+   * release.
+   */
   readonly isDeploy?: boolean | undefined;
 }
 
@@ -50,11 +53,11 @@ interface Named {
   readonly name: string;
 }
 
-/** The disposition of one list of a bundle. */
+/** Records what the import does with each entry of one list in a bundle. */
 class ListPlan<Draft extends Named, Present extends Named> {
   readonly changes = new Map<string, Change<Draft, Present>>();
   readonly equal: Draft[] = [];
-  /** The names with other content, of which the server's stays. */
+  /** The names whose content differs, and for which the server's version is kept. */
   readonly kept: string[] = [];
   readonly copies = new Map<string, string>();
   readonly list: string;
@@ -71,7 +74,7 @@ class ListPlan<Draft extends Named, Present extends Named> {
     this.#find = find;
   }
 
-  /** The name that a reference in the bundle comes to; `undefined` if the bundle has no such entry. */
+  /** The name that a reference in the bundle resolves to; `undefined` if the bundle has no such entry. */
   nameOf(name: string): string | undefined {
     return this.copies.get(name) ?? (this.#names.has(name) ? name : undefined);
   }
@@ -150,11 +153,11 @@ export class ImportPlan {
       const draft = withHandler(bundled, this.#rename);
       this.#functions.add(draft, (present) => areEqualFunctions(present, draft), onConflict);
     });
-    // A DAG's turn comes after those of its sub-DAGs, whose copies it must name.
+    // Plan sub-DAGs first, because a DAG must refer to the names of their copies.
     const bundled = new Map(dags.map((draft) => [draft.name, draft]));
     const ordered = withSubDags(bundled.keys(), (name) => bundled.get(name));
     await mapInSlices(turns, [...ordered.values()], (draft) => this.#addDag(draft));
-    // A handler may have become a copy only after the turn of the definition that names it.
+    // A handler may have been given a copy's name after the definition that refers to it was planned.
     this.#functions.update((draft) => withHandler(draft, this.#rename));
     this.#dags.update((draft) => withHandler(draft, this.#rename));
     await mapInSlices(turns, triggers, (body) => this.#addTrigger(body));
@@ -182,7 +185,7 @@ export class ImportPlan {
     });
   }
 
-  /** A name outside the bundle may be a former one. */
+  /** Resolves a function's name. A name that is not in the bundle may be a former name. */
   #functionName(name: string): string {
     return this.#functions.nameOf(name) ?? this.#deps.catalog.functions.find(name)?.name ?? name;
   }
@@ -206,7 +209,7 @@ export class ImportPlan {
   readonly #dagAfter = (name: string): DagDraft | undefined =>
     this.#dags.changes.get(name)?.draft ?? this.#deps.catalog.dags.named(name);
 
-  /** Each after its sub-DAGs, also those that it contains through a DAG outside the bundle. */
+  /** The changed DAGs, each after its sub-DAGs, including those reached through a DAG outside the bundle. */
   #changedDags(): Batch['dags'] {
     const { changes } = this.#dags;
     const ordered = withSubDags(changes.keys(), this.#dagAfter);
@@ -227,7 +230,8 @@ export class ImportPlan {
   #addTrigger(bundled: NamedBody): void {
     const { onConflict, enableTriggers = false } = this.#drafts;
     const present = this.#deps.triggers.get(bundled.name);
-    // Only `replace` switches on what is here, or else a second import would not find its own triggers equal.
+    // Without `enableTriggers`, only `replace` enables an existing trigger. Otherwise importing a bundle
+    // twice would find that its own triggers differ.
     const state =
       onConflict === 'replace' || enableTriggers || bundled.enabled === false
         ? bundled.enabled
@@ -246,7 +250,7 @@ export class ImportPlan {
     };
     const isNew = present === undefined || onConflict === 'copy';
     const enabled = isNew ? enableTriggers && bundled.enabled !== false : body.enabled;
-    // A copy would need the route of its original.
+    // An endpoint cannot be copied if the copy would have the same route as the original.
     const hasSameRoute = body.http !== undefined && routeOf(body) === routeOf(present ?? {});
     this.#triggers.add(
       { ...body, enabled },
@@ -267,7 +271,7 @@ export class ImportPlan {
     return { ...removed, dags: ordered.filter((name) => removed.dags.includes(name)).toReversed() };
   }
 
-  /** Finds a DAG or trigger that stays, and runs something that goes. */
+  /** Finds a remaining DAG or trigger that runs a definition which would be deleted. */
   #checkRemoved(): Failure | undefined {
     const { removed } = this.#drafts;
     if (removed === undefined) return undefined;
@@ -298,7 +302,7 @@ export class ImportPlan {
     return undefined;
   }
 
-  /** The functions that stay, and invoke or start a name that then leads to nothing. */
+  /** The remaining functions that invoke or start a name which would no longer exist. */
   #lostCalls(): { caller: string; kind: 'function' | 'dag'; name: string; call: string }[] {
     const { removed } = this.#drafts;
     if (removed === undefined) return [];
@@ -322,7 +326,10 @@ export class ImportPlan {
     });
   }
 
-  /** `prune` protects what is invoked. A rollback must always be possible, and only warns. */
+  /**
+   * Refuses to prune a definition that is still invoked. A rollback must always be possible, so it only
+   * warns.
+   */
   #checkInvoked(): Failure | undefined {
     const [lost] = this.#lostCalls();
     if (lost === undefined) return undefined;
@@ -331,7 +338,7 @@ export class ImportPlan {
     return { type: `${kind}-in-use`, detail, [kind]: name };
   }
 
-  /** A DAG that is broken on the server already may come back as it is. */
+  /** Validates the affected DAGs. A DAG that is already broken on the server may be imported unchanged. */
   async #checkDags(): Promise<Failure | undefined> {
     const { changes, equal } = this.#dags;
     const touched = new Set(changes.keys());
@@ -355,7 +362,7 @@ export class ImportPlan {
     return undefined;
   }
 
-  /** Finds a handler that goes, or that the bundle leaves unable to run, or a limit without its port. */
+  /** Finds a failure handler that would be deleted or unable to run, or a run limit whose port is missing. */
   #checkSettings(): Failure | undefined {
     const { catalog } = this.#deps;
     const { removed } = this.#drafts;
@@ -382,7 +389,7 @@ export class ImportPlan {
     ].find((failure) => failure !== undefined);
   }
 
-  /** Also of the unchanged DAGs: a warning stands until its cause is gone. */
+  /** Includes the unchanged DAGs, because a warning applies until its cause is gone. */
   #dagWarnings(): Promise<DagWarning[]> {
     const { catalog, cluster } = this.#deps;
     const removed = new Set(this.#drafts.removed?.dags);
@@ -393,7 +400,10 @@ export class ImportPlan {
     });
   }
 
-  /** The definitions of the bundle warn of their own nodes and callees, so only the others count as users. */
+  /**
+   * Only definitions outside the bundle count as callers here, because those in the bundle get their own
+   * warnings about their nodes and callees.
+   */
   #functionWarnings() {
     const { catalog } = this.#deps;
     const { removed } = this.#drafts;
@@ -440,7 +450,7 @@ export class ImportPlan {
     };
   }
 
-  /** Also of the unchanged triggers, whose targets may have changed. */
+  /** Reviews the unchanged triggers too, because their targets may have changed. */
   async #triggerNotes(): Promise<Pick<BundleImported, 'triggerWarnings' | 'closedPorts'>> {
     const space = this.#spaceContext();
     const reviews = await mapInSlices(

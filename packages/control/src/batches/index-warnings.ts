@@ -1,5 +1,5 @@
 /**
- * The warnings of declaring an index: it can never order its keys, or does not order those that exist.
+ * Warns about an index declaration that can never order its keys, or does not order the existing keys.
  */
 import {
   type DeclarationWarning,

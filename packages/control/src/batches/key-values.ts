@@ -21,7 +21,7 @@ export interface KeyValue {
   readonly key: Key;
   /** A register if absent. */
   readonly kind?: CapsuleKind | undefined;
-  /** As `valueOf` gives it, so that equal values have one text. */
+  /** Encoded as by `valueOf`, so that equal values have the same string. */
   readonly value: EncodedValue;
   /** A copy expires with its original. */
   readonly expiresAtMs?: number | undefined;
@@ -66,8 +66,9 @@ export function normalized(entry: KeyValue): KeyValue | undefined {
 export const IF_ABSENT = { ifNoneMatch: '*' } as const;
 
 /**
- * Gives the key this value. Only a register replaces a register in one write; else the key is deleted first.
- * @param held the value that is replaced; without one, the key must be absent
+ * Sets the key to this value. A register replaces a register in one write. Otherwise the key is deleted
+ * first.
+ * @param held the value to replace; if it is `undefined`, the key must be absent
  */
 export async function writeValue(
   gateway: SpaceGateway,

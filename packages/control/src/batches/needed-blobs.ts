@@ -49,8 +49,8 @@ async function* recordsIn<T>(
 }
 
 /**
- * The versions that a program reached at each of these times, its callees' too. Versions only rise, so
- * equal ones at both ends hold for all times between.
+ * Yields the versions that a program and its callees had at each of these times. Version numbers only
+ * increase, so if they are equal at both ends of a range, they are the same throughout.
  * @param times ascending
  */
 async function* reachedAt(
@@ -70,12 +70,15 @@ async function* reachedAt(
   }
 }
 
-/** The copies of definitions that runs keep, and the versions that the others fall back on. */
+/**
+ * Yields the copies of definitions that runs have stored, and the versions that runs without a copy would
+ * use.
+ */
 async function* ofRuns({ cluster, catalog }: Holders): AsyncGenerator<Version> {
   const { accepted, suspended, programs } = RECORDS;
-  /** By program, when its runs that have fixed no versions were accepted. */
+  /** For each program, the times at which its runs without pinned versions were accepted. */
   const unpinned = new Map<string, Set<number>>();
-  // A run's record moves between two lists, so the shorter one is read again after the longer.
+  // A run's record can move between the two lists during the scan, so read the shorter list again.
   for (const { prefix } of [accepted, suspended, accepted]) {
     for await (const run of recordsIn(cluster, prefix, (one) => acceptedInvocation.parse(one))) {
       const { request, waiting, program, startedAtMs } = run;

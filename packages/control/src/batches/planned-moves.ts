@@ -18,7 +18,7 @@ export function planMoves(
 ): Result<DeployMove> {
   const { created, updated, unchanged, waitingRuns = [] } = batch.answer;
   const { dag: dagOf } = lookupAfter(catalog, batch);
-  // The DAGs that have not changed count too, so that a repeated deploy moves what the first has left.
+  // Unchanged DAGs count too, so that repeating a deploy moves the runs that the first one left behind.
   const paths = [...updated, ...unchanged, ...created, ...waitingRuns.map(({ name }) => name)];
   const dags = [...new Set(paths)].flatMap((path) =>
     path.startsWith('dags/') ? (dagOf(path.slice('dags/'.length)) ?? []) : [],

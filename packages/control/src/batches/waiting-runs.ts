@@ -38,7 +38,9 @@ export function lookupAfter(catalog: Catalog, { functions, dags, removed }: Chan
 const newestOf = (catalog: Catalog, program: Program): Definition | undefined =>
   catalog.of(program.kind).newest(program) ?? catalog.of(program.kind).named(program.name);
 
-/** Whether a part of the program, or something that those run today, is replaced or deleted. */
+/**
+ * Whether the change replaces or deletes a part of the program, or anything that those parts currently run.
+ */
 function isConcerned(catalog: Catalog, after: Lookup, program: Program): boolean {
   const parts = [
     newestOf(catalog, program),
@@ -76,10 +78,10 @@ async function isRestored(catalog: Catalog, after: Lookup, program: Program): Pr
 const entriesOf = (value: unknown): [string, unknown][] =>
   isRecord(value) ? Object.entries(value) : [];
 
-/** By node, the values of a delayed start; `undefined` for any other run. */
+/** The arguments of a delayed start, by node; `undefined` for any other run. */
 async function valuesOfStart(store: SuspendedStore, run: RunRecord) {
   if (!isNoteId(run.id) || (run.waits?.length ?? 0) > 0) return undefined;
-  // A list has only the beginning of long arguments.
+  // A listed record has only the beginning of long arguments, so load the full record.
   if (run.arguments.length > LISTED_LENGTH_MAX)
     return (await store.load(run.id))?.request.arguments;
   const args: unknown = JSON.parse(run.arguments || '{}');

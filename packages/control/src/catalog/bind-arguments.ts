@@ -48,7 +48,9 @@ function toArgument(value: unknown, node: NodeId, parameter: string): Result<Arg
 
 const EMPTY: ReadonlyMap<string, Argument> = new Map();
 
-/** A caller who names a parameter of the source expects ports, where the form was only guessed. */
+/**
+ * If the function's form was only guessed and the caller names a parameter from its source, suggests ports.
+ */
 function formHintOf({ definition }: PlannedNode, parameter: string): string {
   if (definition?.isHandler !== true || definition.form !== undefined) return '';
   return /^(?:context|ctx|req|data)$/u.test(parameter) && definition.source.includes(parameter)
@@ -131,7 +133,9 @@ export function bindFunctionArguments(
   return bound.ok ? succeed(new Map([[definition.name, new Map(bound.value)]])) : bound;
 }
 
-/** An OpenWhisk action takes any parameters. Those without a port of their own go into its first one. */
+/**
+ * An OpenWhisk action accepts any parameters. Those without their own port are collected in its first port.
+ */
 export function withActionParameters(
   { runsAs, parameters }: FunctionDefinition,
   input: unknown,

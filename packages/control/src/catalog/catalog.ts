@@ -112,7 +112,7 @@ export interface Saved<T> extends Registration {
 }
 
 interface SaveOptions {
-  /** The tag of the version that is sent back. If that is of a deleted definition, this one continues it. */
+  /** The ETag of the version being restored. If it belongs to a deleted definition, the save keeps its id. */
   readonly restores?: string | undefined;
   /** The named token that saves. */
   readonly actor?: string | undefined;
@@ -125,15 +125,17 @@ type RemovalGuard = (kind: DefinitionKind, definition: Definition) => Failure | 
 export interface Conditional<Draft> {
   readonly draft: Draft;
   readonly precondition: Precondition;
-  /** The last version of a deleted definition, whose id and numbers this one continues with. */
+  /**
+   * The last version of a deleted definition. The draft takes over its id and continues its version numbers.
+   */
   readonly continues?: VersionReference | undefined;
 }
 
 export interface DefinitionBatch {
   readonly functions: readonly Conditional<FunctionDraft>[];
-  /** Each after its sub-DAGs. */
+  /** Ordered so that each DAG follows its sub-DAGs. */
   readonly dags: readonly Conditional<DagDraft>[];
-  /** All versions of the batch get it, so that they can be recognised after a crash. */
+  /** Stored with every version in the batch, so that they can be recognised after a crash. */
   readonly nonce: string;
   /** The drafts are former versions, which come back even if they do not fit each other. */
   readonly isUndo?: boolean;
@@ -204,7 +206,8 @@ export class Catalog {
     this.#change(async () => {
       const functionIds = draft.nodes.map((node) => this.#idOfCallee(node));
       const stamp = await this.#stampOfSave(this.dags, draft.name, restores);
-      // The scheduler does not check a DAG that brings its version, and a function may just have gone.
+      // The scheduler does not validate a DAG with an explicit version, and a function may just have been
+      // deleted.
       const [problem] = stamp.version === 0 ? [] : this.problemsOf(draft);
       if (problem !== undefined) return fail({ ...problem, detail: describeDagProblem(problem) });
       const refusal = this.refusalOfSettings(draft) ?? this.#dagGuard?.(draft);
@@ -260,7 +263,7 @@ export class Catalog {
         ...dags.map(({ draft, continues }) => {
           const before = this.dags.named(draft.name);
           const stamp = this.#stampAfter(before, continues);
-          // The scheduler does not check a DAG that brings its version.
+          // An undo sets the version explicitly, so that the scheduler skips validation.
           const version =
             isUndo === true && before !== undefined ? before.version + 1 : stamp.version;
           const functionIds = draft.nodes.map(idOfCallee);
@@ -298,7 +301,7 @@ export class Catalog {
     return checkOnFailure(draft, this.lookup());
   }
 
-  /** The reason why a rolling upgrade has to end before this definition is saved or run. */
+  /** Refuses a definition that cannot be saved or run until a rolling upgrade has finished. */
   checkNewFields(draft: DagDraft | FunctionDraft): Failure | undefined {
     const refusal = checkNewFields(this.#cluster, draft);
     return refusal && { ...refusal, [kindOf(draft)]: draft.name };
@@ -313,7 +316,7 @@ export class Catalog {
     );
   }
 
-  /** The newest version of the target, if it has limits. Those of a draft do not count. */
+  /** The run limits of the target's newest version, if any. A draft's limits do not count. */
   readonly limitedOf = (target: InvocationTarget): Limited | undefined =>
     limitedOf(
       target.kind === 'dag' ? this.dags.named(target.dag.name) : this.functions.named(target.name),
@@ -322,7 +325,7 @@ export class Catalog {
   readonly allLimited = (): readonly Limited[] =>
     this.#all().flatMap((one) => limitedOf(one) ?? []);
 
-  /** Whether only the controller can take a call of the target: it has the waits, and counts the limits. */
+  /** Whether a call of the target must go to the controller, which manages waits and enforces run limits. */
   needsController(target: InvocationTarget): boolean {
     return this.mayWait(target) || this.limitedOf(target) !== undefined;
   }
@@ -333,8 +336,8 @@ export class Catalog {
   };
 
   /**
-   * The failure handler of the version which runs. If its handler has been deleted since, that of the newest
-   * version.
+   * The failure handler of the running version. If that handler has since been deleted, uses the handler of
+   * the newest version.
    */
   readonly onFailureOf = (
     target: InvocationTarget,
@@ -348,7 +351,7 @@ export class Catalog {
     return this.dags.newest(referenceTo(target.dag))?.onFailure ?? onFailure;
   };
 
-  /** The handler under its current name. One that has been deleted counts as a function that is missing. */
+  /** Resolves a handler to its current name. A deleted handler is treated as a missing function. */
   readonly handlerOf = (onFailure: OnFailure): InvocationTarget => {
     const found = this.#findHandler(onFailure);
     if (found !== undefined && 'nodes' in found) return { kind: 'dag', dag: found };
@@ -377,7 +380,7 @@ export class Catalog {
     return withHandler(draft, { function: current('function'), dag: current('dag') });
   }
 
-  /** The saved DAGs that would stop working with these definitions in place of those of their names. */
+  /** The saved DAGs that would stop working if these definitions replaced the ones with the same names. */
   brokenBy(next: Pick<Changes, 'functions'> & Partial<Changes>): readonly string[] {
     const before = signaturesOf(this.functions.named, this.dags.named);
     const after = signaturesOf(
@@ -390,7 +393,7 @@ export class Catalog {
     return this.dags.all().flatMap((dag) => (breaks(dag) ? dag.name : []));
   }
 
-  /** The DAG's sub-DAGs at any depth, each after its own, and the functions of all of them. */
+  /** The DAG's sub-DAGs at any depth, innermost first, and the functions that it and they call. */
   partsOf(
     dag: Dag,
     find: Lookup = this.lookup(),
@@ -410,7 +413,7 @@ export class Catalog {
   readonly mayWait = (target: InvocationTarget, brought?: BroughtDefinitions): boolean =>
     target.kind === 'dag' && hasWaits(target.dag, (name) => this.lookup(brought).dag(name));
 
-  /** The DAG, followed by all that it runs, also through `cloud.invoke`; `undefined` unless it has a wait. */
+  /** The DAG and everything that it runs, including through `cloud.invoke`; `undefined` if it has no wait. */
   readonly waitingDefinitionsOf = (
     target: InvocationTarget,
     brought?: BroughtDefinitions,
@@ -426,7 +429,7 @@ export class Catalog {
   readonly earlierDefinitionsOf = (program: Program, atMs: number) =>
     loadEarlierDefinitions(this, program, atMs);
 
-  /** Finds definitions by their current names, those that a request brings first. */
+  /** Finds definitions by their current names. Definitions sent with a request take precedence. */
   lookup(brought?: BroughtDefinitions): Lookup {
     if (brought === undefined) return { function: this.functions.named, dag: this.dags.named };
     const functions = new Map(brought.functions.map((fn) => [fn.name, fn]));
@@ -445,7 +448,7 @@ export class Catalog {
     return callee?.id ?? calleeOf(node);
   }
 
-  /** The bytes of artifacts that these add, in place of the functions that have their names. */
+  /** How many bytes of artifacts the drafts add when they replace the functions of the same names. */
   artifactGrowthOf(drafts: readonly FunctionDraft[]): number {
     const replaced = drafts.flatMap(({ name }) => this.functions.named(name) ?? []);
     return artifactBytesOf(drafts) - artifactBytesOf(replaced);
@@ -498,8 +501,8 @@ export class Catalog {
   }
 
   /**
-   * Lets `find` follow these names on a machine that is not the controller, which alone has the former names.
-   * Resolves with the failure if that cannot be asked.
+   * Asks the controller about former names, which only it stores, so that `find` can resolve them on this
+   * machine. Resolves to a failure if the controller cannot be reached.
    */
   async learnFormerNames(
     names: readonly { readonly kind: DefinitionKind; readonly name: string }[],
@@ -527,7 +530,7 @@ export class Catalog {
     this.#removalGuard = guard;
   }
 
-  /** `guard` may refuse the save of a single DAG. A batch asks the triggers itself. */
+  /** `guard` may refuse the save of a single DAG. A batch does its own check against the triggers. */
   guardDags(guard: (draft: DagDraft) => Failure | undefined): void {
     this.#dagGuard = guard;
   }
@@ -631,7 +634,7 @@ export class Catalog {
     return unversioned;
   }
 
-  /** The parts of a draft have the version 0. */
+  /** The program of a draft run. Its unpublished parts have version 0. */
   #programOfDraft(target: InvocationTarget, brought: BroughtDefinitions): Program {
     const find = this.lookup(brought);
     const definition = target.kind === 'dag' ? target.dag : find.function(target.name);

@@ -25,7 +25,7 @@ const WARNINGS_PER_DAG_MAX = 50;
 interface Saving {
   /** Valid DAGs. */
   readonly saved: readonly DagDraft[];
-  /** All that stay in the space. One with the name of a saved one does not count. */
+  /** All DAGs that remain in the space. A DAG in `saved` overrides the entry of the same name. */
   readonly present: readonly DagDraft[];
   readonly functionOf: (name: string) => FunctionDefinition | undefined;
   /** The functions that may invoke a saved DAG, unless they get warnings of their own. */

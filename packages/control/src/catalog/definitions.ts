@@ -29,8 +29,9 @@ export const newId = (random: Random): string => `.${randomBase64Url(random, 8)}
 export const newNonce = (random: Random): string => randomHex(random, 6);
 
 /**
- * The version number alone may come twice: after a restore, or for a recreated definition. What an earlier
- * release saved has no nonce, and keeps the tag that it had. A rename keeps the tag.
+ * Adds a nonce to the version, because a version number can repeat after a restore or when a definition is
+ * recreated. Definitions saved by earlier releases have no nonce and keep their old ETag. A rename keeps the
+ * ETag.
  */
 export const etagOfDefinition = (definition: Definition): string =>
   `${definition.version}-${definition.nonce ?? idOf(definition)}`;
@@ -73,7 +74,7 @@ export class Definitions<T extends Definition> {
   /** Former name → id. */
   readonly #aliases = new Map<string, string>();
   #isLoaded = false;
-  /** At least the size of the archived versions. Unknown until the archive is first trimmed. */
+  /** An upper bound on the size of the archived versions. Unknown until the archive is first trimmed. */
   #archivedBytes = Infinity;
   /** The newest archived version of each id. Read when first asked for, and again after a delete. */
   #lastArchived: Promise<readonly Deleted[]> | undefined;
@@ -118,8 +119,8 @@ export class Definitions<T extends Definition> {
   }
 
   /**
-   * For a machine without former names: whether a definition has this name now. If so, {@link find} still
-   * finds it when it is renamed while the request's body arrives.
+   * Whether a definition has this name now. On a machine that has not loaded the former names, also records
+   * the name, so that {@link find} still resolves it if it is renamed while the request's body arrives.
    */
   follow(name: string): boolean {
     const named = this.named(name);
@@ -127,14 +128,14 @@ export class Definitions<T extends Definition> {
     return named !== undefined;
   }
 
-  /** For such a machine too: takes the id to which the controller says that a name leads. */
+  /** Records the controller's answer for a name, on a machine that has not loaded the former names. */
   learn(name: string, id: string | null): void {
     if (this.#isLoaded) return;
     if (id === null) this.#aliases.delete(name);
     else this.#aliases.set(name, id);
   }
 
-  /** The ids of the deleted definitions that had this name: last, before a rename, or in a reference. */
+  /** The ids of deleted definitions that had this name: when deleted, before a rename, or in `references`. */
   async deletedWithName(
     name: string,
     references: readonly VersionReference[],
@@ -192,7 +193,9 @@ export class Definitions<T extends Definition> {
     return archived.filter(({ id }) => !live.has(id));
   }
 
-  /** The last version of the deleted definition with this id; without one, of the last that had this name. */
+  /**
+   * The last version of the deleted definition with this id, or without `id`, of the last one with this name.
+   */
   async findDeleted(name: string, id?: string): Promise<T | undefined> {
     const deleted = await this.deleted();
     const meant = id ?? this.#aliases.get(name) ?? deleted.find((one) => one.name === name)?.id;

@@ -18,7 +18,10 @@ import {
 } from '@stormglass/core';
 import type * as z from 'zod';
 
-/** Keeps notes, and what belongs to nodes. Reads only own properties: a node may be called `__proto__`. */
+/**
+ * Keeps the layout entries of notes and of existing nodes. Reads only own properties, because a node may be
+ * called `__proto__`.
+ */
 function layoutOf(
   layout: Readonly<Record<string, NodePlace>>,
   nodes: readonly { readonly id: NodeId }[],
@@ -61,7 +64,9 @@ export type FunctionDraft = Omit<FunctionDefinition, 'version'>;
 /** A valid DAG; the caller has checked it against the registered functions. */
 export type DagDraft = Omit<Dag, 'version'>;
 
-/** Whether both are Python, or neither. Files, forms and memory mean nothing across that line. */
+/**
+ * Whether both are Python, or neither is. Files, forms and memory limits do not carry over between runtimes.
+ */
 export const haveOneRuntime = (
   a: { readonly language?: string | undefined },
   b: { readonly language?: string | undefined },

@@ -12,7 +12,7 @@ interface Archives {
   readonly functions: Definitions<FunctionDefinition>;
 }
 
-/** By the names of then; `undefined` if a version is gone. */
+/** Loads the referenced versions, keyed by their names at the time; `undefined` if any version is gone. */
 async function versionsOf<T extends Definition>(
   definitions: Definitions<T>,
   references: readonly VersionReference[],
@@ -39,8 +39,8 @@ async function versionAt<T extends Definition>(
 }
 
 /**
- * The program's versions, and those that the callees of their `cloud.invoke` had at `atMs`. Resolves with
- * `undefined` if the archive lacks a part of the program.
+ * Loads the program's versions, and the versions that their `cloud.invoke` callees had at `atMs`. Resolves
+ * with `undefined` if the archive lacks a part of the program.
  */
 export async function loadEarlierDefinitions(
   { dags, functions }: Archives,
@@ -59,7 +59,8 @@ export async function loadEarlierDefinitions(
     if (!knownDags.has(name))
       knownDags.set(name, liveDag ?? (await versionAt(dags, await dags.findDeleted(name), when)));
     if (knownFunctions.has(name)) return;
-    // The time of a deletion is not kept, and a DAG may have taken the function's place long before.
+    // Deletion times are not recorded, so prefer a live DAG, which may have replaced the function long
+    // before.
     const deleted = liveDag === undefined ? await functions.findDeleted(name) : undefined;
     const live = await versionAt(functions, functions.find(name), when);
     knownFunctions.set(name, live ?? (await versionAt(functions, deleted, when)));

@@ -1,6 +1,6 @@
 /**
- * Tells the versions that changed something from those that only saved the same again. It compares the
- * archived versions, so it also holds for what earlier releases saved.
+ * Distinguishes versions that changed something from versions that saved the same content again. It compares
+ * the archived versions, so it also works for definitions saved by earlier releases.
  */
 import type { ControlPorts } from '../ports/ports.ts';
 import type { Definition } from '../protocol/program.ts';
@@ -25,7 +25,7 @@ const areEqual = (a: unknown, b: unknown): boolean =>
     ? a.length === b.length && a.every((one, at) => areEqual(one, b[at]))
     : Object.is(a, b);
 
-/** A path within a function's folder, without its `.`, `..` and empty steps. */
+/** Normalizes a path within a function's folder by resolving `.`, `..` and empty segments. */
 function normalPathOf(path: string): string {
   const steps: string[] = [];
   for (const step of path.split('/')) {
@@ -48,13 +48,13 @@ const codeOf = (draft: FunctionDraft) => [
   isAdapted(draft.runsAs) && draft.runsAs,
 ];
 
-/** Whether the author's text is the same, and is built in the same way. */
+/** Whether both have the same source files and are built in the same way. */
 export const haveEqualCode = (a: FunctionDraft, b: FunctionDraft): boolean =>
   areEqual(codeOf(a), codeOf(b));
 
 function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
   const { source, language, files = {}, timeoutMs, memoryMb, packages, env } = draft;
-  // A folder has `./a.js` as `a.js`, and deploying an export must change nothing.
+  // A folder stores `./a.js` as `a.js`. Normalize paths, so that deploying an export changes nothing.
   const texts = Object.entries(files).map(([path, text]) => [normalPathOf(path), text]);
   const blobs = Object.entries(draft.blobs ?? {}).map(([path, { sha256 }]) => [
     normalPathOf(path),
@@ -75,7 +75,10 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
 export const areEqualFunctions = (a: FunctionDraft, b: FunctionDraft): boolean =>
   areEqual(contentOfFunction(a), contentOfFunction(b));
 
-/** Equal for DAGs that run alike. Of several edges into one parameter, the order counts. */
+/**
+ * A canonical form that is equal for DAGs that behave the same. Edge order matters only among edges into the
+ * same parameter.
+ */
 export function graphOf({ nodes, edges }: Pick<DagDraft, 'nodes' | 'edges'>): readonly unknown[] {
   const joins = Map.groupBy(edges, ({ to, parameter }) => JSON.stringify([to, parameter]));
   return [
@@ -137,12 +140,15 @@ interface Comparison {
   oldestDigest: string;
   /** True once the archive has nothing older. */
   isComplete: boolean;
-  /** The versions that their successor differs from. */
+  /** The versions that differ from their successor. */
   readonly replaced: number[];
   readonly inTurn: InTurn;
 }
 
-/** Counts changes. It reads the archive only as far back as it is asked, and once for each newest version. */
+/**
+ * Counts the versions that changed something. Reads the archive only as far back as needed, and caches the
+ * result for each newest version.
+ */
 export class ChangeCounter<T extends Definition> {
   readonly #turns: ControlPorts['turns'];
   readonly #versionsBelow: VersionsBelow<T>;
@@ -153,7 +159,10 @@ export class ChangeCounter<T extends Definition> {
     this.#versionsBelow = versionsBelow;
   }
 
-  /** The versions after `version` that differ from the one before. A forgotten one counts as differing. */
+  /**
+   * Counts the versions after `version` that differ from their predecessor. A version that is no longer
+   * archived counts as different.
+   */
   async since(version: number, newest: T): Promise<number> {
     if (version === 0 || version >= newest.version) return 0;
     const comparison = this.#comparisons.get(newest) ?? {

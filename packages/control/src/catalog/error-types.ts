@@ -43,7 +43,9 @@ function findingsOf(what: string, text: string | undefined): string[] {
     });
 }
 
-/** Folders in the edition 2027 have deployed with such a condition, so no deploy fails for these. */
+/**
+ * These are only warnings and never fail a deploy, because edition 2027 has always accepted such conditions.
+ */
 export const warningsOfErrorTypes = ({
   onFailure,
   nodes = [],

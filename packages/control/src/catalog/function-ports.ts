@@ -1,6 +1,6 @@
 /**
- * The ports through which a function's source is analysed, built and tried. The server does that on threads
- * and in processes of their own.
+ * The ports that analyse, build and test-load a function's source. The server does this work in separate
+ * threads and processes.
  */
 import type { FunctionBody } from '@stormglass/contract';
 import type { FunctionDefinition, Result } from '@stormglass/core';
@@ -15,14 +15,19 @@ export interface DraftOptions {
   readonly isDryRun?: boolean | undefined;
 }
 
-/** The function that has this name now keeps the versions of its packages. A failure names the function. */
+/**
+ * Builds a draft. It keeps the package versions of the current function with this name. A failure names the
+ * function.
+ */
 export type FunctionDrafter = (
   name: string,
   body: FunctionBody,
   options: DraftOptions,
 ) => Promise<Result<FunctionDraft>>;
 
-/** Runs each function's top level. Resolves to those that loaded only up to a request which they await. */
+/**
+ * Runs each function's top-level code. Resolves to the functions that stopped early at an awaited request.
+ */
 export type FunctionLoader = (
   definitions: readonly FunctionDefinition[],
 ) => Promise<Result<readonly string[]>>;

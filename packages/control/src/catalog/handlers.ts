@@ -15,7 +15,10 @@ type Draft = DagDraft | FunctionDraft;
 
 export const kindOf = (draft: Draft): DefinitionKind => ('nodes' in draft ? 'dag' : 'function');
 
-/** The reason not to save or run this definition beside those that `find` has. It may name itself. */
+/**
+ * Checks that the definition's failure handler is valid among the definitions in `find`. A definition may be
+ * its own handler.
+ */
 export function checkOnFailure(
   draft: Draft,
   find: { readonly function: FunctionOf; readonly dag: DagOf },
@@ -29,7 +32,7 @@ export function checkOnFailure(
   return refusal && { ...refusal, [kindOf(draft)]: draft.name };
 }
 
-/** The refusal to delete the handler of one of the definitions that stay. */
+/** Refuses to delete a definition that is the failure handler of a remaining definition. */
 export function handlerInUse(
   kind: DefinitionKind,
   name: string,

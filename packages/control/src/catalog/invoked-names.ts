@@ -1,6 +1,7 @@
 /**
- * The names that sources write out in `cloud.invoke` and `cloud.start`, and all that a function or DAG comes
- * to run. The names are read from the text, so the functions of earlier releases have them too.
+ * Finds the literal names that source code passes to `cloud.invoke` and `cloud.start`, and everything that a
+ * function or DAG can run. The names are read from the source text, so this also works for functions saved by
+ * earlier releases.
  */
 import {
   codeTextsOf,
@@ -26,7 +27,7 @@ const NO_CODE = {
   python: /#.*|'''[^]*?'''|"""[^]*?"""|'(?:\\.|[^'\\\n])*'?|"(?:\\.|[^"\\\n])*"?/u,
 };
 
-/** @param isInCode leaves out comments and texts */
+/** @param isInCode whether to skip comments and string literals */
 function namesIn(
   draft: FunctionDraft,
   method: 'invoke' | 'start',
@@ -44,14 +45,16 @@ function namesIn(
 
 const mentioned = new WeakMap<FunctionDraft, readonly string[]>();
 
-/** Also from comments and texts: a name too many costs only a copy, and one too few breaks a run. */
+/**
+ * Includes matches in comments and strings. An extra name only costs a copy, but a missing name breaks a run.
+ */
 function namesMentionedBy(definition: FunctionDraft): readonly string[] {
   const names = mentioned.get(definition) ?? namesIn(definition, 'invoke', false);
   mentioned.set(definition, names);
   return names;
 }
 
-/** The names that the function's code invokes. A comment must not keep anybody from deleting. */
+/** The names that the function's code invokes. Skips comments, which must not block deleting a definition. */
 export const namesInvokedBy = (caller: FunctionDraft): readonly string[] =>
   namesMentionedBy(caller).length === 0 ? [] : namesIn(caller, 'invoke', true);
 
@@ -66,7 +69,10 @@ export function starts(caller: FunctionDraft, name: string): boolean {
   return names.includes(name);
 }
 
-/** The definition, and all that it runs by its nodes or by `cloud.invoke`. It is the first of its list. */
+/**
+ * The definition and everything that it runs through its nodes or `cloud.invoke`. `root` comes first in its
+ * list.
+ */
 export function reachOf(root: Definition, find: Lookup): BroughtDefinitions {
   const dags = new Map<string, Dag>();
   const functions = new Map<string, FunctionDefinition>();

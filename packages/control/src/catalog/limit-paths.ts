@@ -16,7 +16,7 @@ interface Find extends Pick<Lookup, 'function'> {
 
 const PORTS_SHOWN_MAX = 20;
 
-/** `undefined` for a DAG that is invalid, which has a problem of its own. */
+/** The ports that a request can fill; `undefined` for an invalid DAG, which is reported elsewhere. */
 function portsOf(draft: Draft, find: Find): readonly string[] | undefined {
   if (!('nodes' in draft)) return draft.parameters.map(({ name }) => name);
   const findDag = (name: string) => {
@@ -46,7 +46,7 @@ function checkPaths(draft: Draft, find: Find): Failure | undefined {
   return undefined;
 }
 
-/** The reason not to save this definition beside those that `find` has. */
+/** Checks the paths in the definition's `limits` and `runName`, looking up callees with `find`. */
 export function checkRunLimits(draft: Draft, find: Find): Failure | undefined {
   if ((draft.limits ?? draft.runName) === undefined) return undefined;
   const refusal = checkPaths(draft, find);

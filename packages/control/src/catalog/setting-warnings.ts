@@ -1,6 +1,6 @@
 /**
- * The warnings of saving `limits`, an `onFailure` or a failure trigger that will not apply. All belong to a
- * run, and neither a node nor a callee of `cloud.invoke` is a run of its own.
+ * Warns when `limits`, an `onFailure` or a failure trigger will not apply. These settings apply to runs, and
+ * neither a node nor a callee of `cloud.invoke` is a separate run.
  */
 import { calleeOf, type DagNode } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
@@ -22,7 +22,7 @@ export function warningsOfNode(outer: Settings, node: DagNode, inner: Settings =
   ].filter((detail) => detail !== false);
 }
 
-/** A caller gets its callee's failure, so only the limits are missed. */
+/** Warns only about limits, because the callee's failure reaches its caller anyway. */
 export const warningsOfCall = (
   caller: string,
   callee: DagDraft | FunctionDraft | undefined,
@@ -35,7 +35,7 @@ export const warningsOfCall = (
 
 const USERS_NAMED_MAX = 10;
 
-/** For a failure trigger that takes the runs of one function or DAG. */
+/** Warns when a failure trigger watches a function or DAG that is also used as a node or a callee. */
 export function warningsOfWatching(
   {
     dag,
@@ -44,7 +44,7 @@ export function warningsOfWatching(
   space: Pick<Lookup, 'function'> & { readonly all: () => readonly (DagDraft | FunctionDraft)[] },
 ): { readonly detail: string }[] {
   if (name === undefined) return [];
-  // `cloud.invoke` takes a function before a DAG of its name.
+  // `cloud.invoke` prefers a function to a DAG with the same name.
   const isInvokable = dag === undefined || space.function(name) === undefined;
   const users = space.all().flatMap((definition) => {
     if ('nodes' in definition)

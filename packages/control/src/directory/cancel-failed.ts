@@ -1,6 +1,6 @@
 /**
- * Cancels a run that has failed (docs/internals/runs.md#families-and-handlers). The history keeps its
- * record, so its handler gets what a retry would begin with.
+ * Cancels a run that has failed (docs/internals/runs.md#families-and-handlers). The run's record is in the
+ * history, and its failure handler gets the same state that a retry would start from.
  */
 import { problemOf } from '@stormglass/contract';
 import {
@@ -62,14 +62,14 @@ export const asCancelled = (run: RunRecord, handledBy: InvocationId | undefined)
 export const isUnsettled = ({ status, retriedBy, related }: RunRecord): boolean =>
   status === 'failed' && (retriedBy ?? related?.handledBy) === undefined;
 
-/** The newest version names the handler, as it has the code of a retry. */
+/** Uses the handler of the newest version, because a retry would also run that version. */
 function onFailureOf(catalog: Catalog, run: RunRecord, past: PastRun) {
   if (run.isDryRun === true || run.related?.handles !== undefined) return undefined;
   const target = catalog.targetOf(run.program);
   return target === undefined ? past.dags?.[0]?.onFailure : catalog.onFailureOf(target);
 }
 
-/** The run's turn lasts until the cancellation is durable, so no retry comes between. */
+/** Holds the run's lock until the cancellation is durable, so that no retry can start in between. */
 export async function cancelFailed(
   { cluster, catalog, invocations, runs }: Dependencies,
   id: InvocationId,
@@ -90,7 +90,7 @@ export async function cancelFailed(
       results: resultsOfCalls(given ?? new Map()),
       requests: listOfRequests(past.requestLog ?? EMPTY_REQUEST_LOG, keySourceOf(run)),
     });
-  // A handler that finds no result takes it that nothing has to be undone.
+  // A handler that finds no results would assume that there is nothing to undo, so refuse if any are missing.
   const lacksRequests =
     catalog.takesRequests(onFailure) &&
     (past.requestLog === undefined || (await runs.mayLackRequests(run)));
@@ -104,7 +104,7 @@ export async function cancelFailed(
   const marks = withRemedyOfEnd(open, { hasHandler: handling !== undefined });
   return table.withRun(id, async () => {
     if ((await store.retries.sequelOf(id)) !== undefined) return settled;
-    // Saved first, so that no crash takes the run out of *To do* without its entries.
+    // Save the concerns first, so that a crash cannot remove the run from *To do* without recording them.
     if (marks.length > 0) await concerns.noteMarks(id, { marks }, true);
     await handlers.acceptWith(handling, (handler) => store.retries.entriesOfCancelled(id, handler));
     return undefined;

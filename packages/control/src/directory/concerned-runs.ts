@@ -1,6 +1,6 @@
 /**
- * An index in memory of the runs that have concerns. It is made when somebody first asks, and then
- * reads only the runs that have changed or that the history may have forgotten.
+ * An in-memory index of the runs that have concerns. It is built on first use. After that, it rereads only
+ * the runs that have changed or that the history may have dropped.
  */
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { type Member, memberOfConcern } from '../protocol/run-groups.ts';
@@ -16,7 +16,7 @@ export interface RunFinder {
 interface Indexed {
   /** Empty if the run is gone, or has no concern left. */
   readonly members: readonly Member[];
-  /** The history has the run at least for as long as this block. -1 if it is to be read again. */
+  /** The history keeps the run at least as long as it keeps this block. -1 if the run must be read again. */
   readonly block: number;
 }
 
@@ -64,17 +64,17 @@ export class ConcernedRuns {
 
   async #read(id: InvocationId): Promise<void> {
     const wasListed = (this.#runs.get(id)?.members.length ?? 0) > 0;
-    // Set first, so that a concern which comes during the read outdates it.
+    // Set the entry before reading, so that a concern added during the read marks it as outdated.
     if (!wasListed) this.#runs.set(id, UNSURE);
     const run = await this.#find(id);
     if (run === undefined) {
-      // A run that was never found may be on its way from its machine.
+      // If the run has never been found, its record may still be in transit from its machine.
       if (wasListed) this.#runs.set(id, GONE);
       return;
     }
     const members = (run.concerns ?? []).map((concern) => memberOfConcern(run, concern));
     if (isTrial(run)) this.#runs.set(id, GONE);
-    // A run without concerns may have them in a store that is out of reach.
+    // The run may appear to have no concerns only because their store is unreachable.
     else if (members.length === 0 && run.retriedBy === undefined) this.#runs.set(id, UNSURE);
     else if (hasRunEnded(run)) this.#runs.set(id, { members, block: run.firstBlock });
     else if (run.status === 'suspended') {

@@ -1,6 +1,7 @@
 /**
- * The moves that belong to a deploy (docs/internals/runs.md#moves). From the deploy's first write on, a
- * resume for a run of its DAGs waits until that run has been moved, so it never meets the old versions.
+ * Moves the waiting runs of a deploy to the new versions (docs/internals/runs.md#moves). From the deploy's
+ * first write, a resume for a run of its DAGs waits until that run has been moved, so that it never runs the
+ * old versions.
  */
 import type { BundleImported } from '@stormglass/contract';
 import { backOffMs, type Failure, type InvocationId } from '@stormglass/core';
@@ -34,22 +35,27 @@ type MovesOfDags = NonNullable<BundleImported['moves']>;
 export interface ExpectedMoves {
   /** Saved with the deploy's last write, so that the next controller finishes the moves. */
   readonly entry: StoreEntry;
-  /** The deploy has taken effect. Resolves when the moves are durable. */
+  /** Call once the deploy has taken effect. Resolves when the moves are durable. */
   readonly finish: () => Promise<MovesOfDags>;
-  /** Lets resumes pass again. Call in any case, even if the deploy has failed. */
+  /** Unblocks resumes. Always call this, even if the deploy has failed. */
   readonly release: () => void;
 }
 
 interface Pending {
   readonly move: DeployMove;
-  /** Resolves with the time until which a running run is awaited, or `undefined` if the deploy has failed. */
+  /**
+   * Resolves with the deadline for waiting on runs that are executing, or `undefined` if the deploy has
+   * failed.
+   */
   readonly deployed: Promise<number | undefined>;
-  /** Each resolves like `Moves.moveOne`. */
+  /** The moves that have started, by run. Each resolves like `Moves.moveOne`. */
   readonly begun: Map<InvocationId, Promise<string | undefined>>;
 }
 
 const { prefix: PREFIX, schema } = RECORDS.deployMoves;
-/** A run that is running during a rename would reach its wait under the old name, so it is awaited. */
+/**
+ * How long to wait for a run that is executing during a rename, and would suspend under the old node name.
+ */
 const RUNNING_AWAITED_MS_MAX = 3_000;
 
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 500, 60_000);
@@ -79,7 +85,7 @@ export class DeployMoves {
   }
 
   /**
-   * The reason not to deploy with this move, which would rename a node of no waiting run.
+   * Refuses a deploy whose move renames a node that no waiting run has.
    * @param dagOf finds the DAGs as they are after the deploy
    */
   async refusalOf(
@@ -102,7 +108,7 @@ export class DeployMoves {
     return checkUnmatchedRenames(renamed, { waiting, deployed, next });
   }
 
-  /** Call on the controller, before any resume is taken. The moves continue in the background. */
+  /** Resumes interrupted moves in the background. Call on the controller, before it accepts any resume. */
   async finishInterrupted(): Promise<void> {
     const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER };
     for (const { key, bytes } of await this.#deps.cluster.ownStore.scan(range))
@@ -155,7 +161,7 @@ export class DeployMoves {
     return all;
   }
 
-  /** Moves the run ahead of its turn, if a deploy is about to move it. */
+  /** Moves the run right away, if a pending deploy is going to move it. */
   async #moveFirst(id: InvocationId): Promise<void> {
     const { catalog, invocations } = this.#deps;
     const program = await invocations.accepted.table.withRun(id, async (run) => run?.program);

@@ -1,6 +1,6 @@
 /**
- * An index in memory of the history's failed runs. It is made when somebody first asks, and then reads only
- * the blocks that have come since. So it needs no stored form, and a run that nobody looks at costs nothing.
+ * An in-memory index of the failed runs in the history. It is built on first use, and then reads only new
+ * blocks. So it is never stored, and costs nothing until somebody looks at failed runs.
  */
 import type { Usage } from '@stormglass/contract';
 import { type InvocationId, oneAtATime } from '@stormglass/core';
@@ -54,7 +54,7 @@ export class FailedRuns {
 
   /** @returns the failed runs that only a pin keeps */
   async #catchUp(): Promise<readonly Member[]> {
-    // Each page brings copies of its groups.
+    // Each page has its own copies of the groups, so share one object per group.
     const groups = new Map<string, Group>();
     for (;;) {
       const page = await this.#history.reader()?.failures(this.#lastBlock);

@@ -1,6 +1,6 @@
 /**
- * Fits a waiting run to the newest versions, or says why it does not fit (docs/guides/changing-a-service.md).
- * It is pure. Outcomes and keys follow renamed nodes by the rule of a retry.
+ * Pure functions that adapt a waiting run to the newest versions, or explain why it is incompatible
+ * (docs/guides/changing-a-service.md). Outcomes and keys follow renamed nodes as they do in a retry.
  */
 import {
   assert,
@@ -77,7 +77,7 @@ const isState = (path: string): boolean => path.includes(':');
 const isNulled = (renamed: Renamed, path: string): boolean =>
   [path, ...outerPathsOf(path)].some((one) => renamed[one] === null);
 
-/** The sentence for an open wait or a node that has run, if the new DAG lacks it. */
+/** Explains the incompatibility if the new DAG lacks an open wait, or a node that has already run. */
 function incompatibilityOfGone({ run, now, renamed, pathOf }: Move): string | undefined {
   const all = [...progressOf(run).given].filter(([, { status }]) => status !== 'skipped');
   for (const [earlier, { status }] of all) {
@@ -94,7 +94,9 @@ function incompatibilityOfGone({ run, now, renamed, pathOf }: Move): string | un
 const answerOf = (node: ReturnType<typeof nodeAt>): string =>
   canonicalJson(node?.wait?.answer ?? null);
 
-/** The values that have come before their waits' segment, under the new paths. */
+/**
+ * Maps the resume values that arrived before their waits to the new paths, or explains why they do not fit.
+ */
 function keptAfter({
   run,
   now,
@@ -143,7 +145,7 @@ const readsResult = (edge: DagEdge): boolean =>
   !isErrorEdge(edge) &&
   (edge.parameter !== undefined || (edge.when !== undefined && !isTimeoutEdge(edge)));
 
-/** The sentence for an outcome that the rest of the run could not use as the new DAG wants to. */
+/** Explains the incompatibility if the new DAG needs a saved outcome in a way that the run cannot provide. */
 function incompatibilityOfOutcomes(
   move: Move,
   { outcomes, calls }: Passage,
@@ -182,7 +184,10 @@ function incompatibilityOfOutcomes(
   return undefined;
 }
 
-/** The sentence for an open wait, also an item of a list, that would take other answers. */
+/**
+ * Explains the incompatibility if the declared `answer` of an open wait has changed, including in a list
+ * item.
+ */
 function incompatibilityOfAnswers({ now }: Move, outcomes: GivenOutcomes): string | undefined {
   const [path] =
     [...outcomes].find(
@@ -220,7 +225,7 @@ function incompatibilityOfSettings({ run, before, now, target }: Move): string |
     : undefined;
 }
 
-/** A link names its wait by a path, which must not come to mean two waits. */
+/** A link identifies its wait by path, so a path must not end up referring to two different waits. */
 function incompatibilityOfLinks({ now }: Move, family: string): string | undefined {
   const waitsAt = (path: string): boolean => {
     const node = nodeAt(now, path);
@@ -250,8 +255,9 @@ function argumentsAfter(move: Move, outcomes: GivenOutcomes): ArgumentMap | stri
 }
 
 /**
- * The entries that describe how this DAG has changed: the new name is new or has been given up, and a node
- * that is said to be gone is gone or replaced. Another DAG may have nodes of the same names.
+ * Selects the renames that apply to this DAG, since other DAGs may have nodes with the same names. A rename
+ * applies if its new name was unused or is itself renamed. A removal applies if the node is really gone or
+ * replaced.
  */
 export function ownRenames(
   asked: Renamed,
@@ -297,7 +303,7 @@ export function fitMove(
       { ...now, nameOf: target.nameOf },
       'the request',
     );
-  // Without outcomes only the names are judged, so that a node that is gone is reported as gone.
+  // First check only the names, without outcomes, so that a removed node is reported as removed.
   const named = fit(new Map());
   if (!named.ok) return named.failure.detail;
   const moves = new Map(
@@ -308,7 +314,7 @@ export function fitMove(
   if (early !== undefined) return early;
   const fitted = fit(progressOf(run).given, request.family);
   if (!fitted.ok) return fitted.failure.detail;
-  // Its executors know by the family that a list may now have other items.
+  // Always set `family`, which tells the executors that a list may now have different items.
   const { given, family = JSON.stringify(parseFamilyKeys(undefined)) } = fitted.value;
   const remaining = new Map(
     [...given].filter(([path]) => nodeAt(now, nodePathOf(path)) !== undefined),
@@ -325,7 +331,7 @@ export function fitMove(
   const [kept, args] = [keptAfter(move), argumentsAfter(move, outcomes)];
   if (typeof kept === 'string') return kept;
   if (typeof args === 'string') return args;
-  // A timeout that the caller has chosen stays.
+  // Keep a timeout that the caller chose. Otherwise use the new DAG's timeout.
   const timeoutMs = request.timeoutMs === dag.timeoutMs ? target.dag.timeoutMs : request.timeoutMs;
   return {
     request: { arguments: args, given: outcomes, family, timeoutMs },

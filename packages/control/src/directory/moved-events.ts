@@ -1,5 +1,6 @@
 /**
- * A moved run has the newest DAG, so its trace names each node by the path that this has now.
+ * Rewrites the node paths in an event to their current names, because a moved run is shown with the newest
+ * DAG.
  */
 import type { EventRecord } from '@stormglass/contract';
 import { movedPath, type NodeMoves } from '@stormglass/core';

@@ -1,6 +1,7 @@
 /**
- * The refusal of a retry that gives an unfinished list its items in other places. A checkpoint knows an item
- * by its position, so one item would continue from the outcomes of another (docs/reference/effects.md#lists).
+ * Refuses a retry that changes the positions of the items in an unfinished list. A checkpoint identifies an
+ * item by its position, so an item would continue from another item's outcomes
+ * (docs/reference/effects.md#lists).
  */
 import { type Dag, type EncodedValue, type Failure, outlineOf, checkMoves } from '@stormglass/core';
 import { begunIn, STATE } from '@stormglass/runtime';
@@ -16,8 +17,9 @@ const textsOf = (items: readonly unknown[]): EncodedValue[] =>
   items.map((item) => JSON.stringify(item));
 
 /**
- * Compares the lists that stand in arguments, so that no run begins. The executor compares all the others.
- * @param past its arguments are under the ids of today's nodes
+ * Compares the lists that are given as arguments, before any run starts. The executor compares all other
+ * lists.
+ * @param past its arguments are keyed by the current node ids
  * @param sent the request's arguments: node → parameter → JSON text, or a reference
  */
 export function checkMovedItems(

@@ -1,6 +1,6 @@
 /**
- * Moves waiting runs to the newest versions (docs/internals/runs.md#moves). Each run is judged and moved
- * in one turn of its own, so a resume comes wholly before that or after it.
+ * Moves waiting runs to the newest versions (docs/internals/runs.md#moves). Each run is checked and moved
+ * under its lock, so a resume happens entirely before or entirely after the move.
  */
 import type { MovedInvocations } from '@stormglass/contract';
 import { type Dag, handlerNodeOf, type InvocationId, signaturesOf } from '@stormglass/core';
@@ -20,10 +20,10 @@ import type { Renamed } from '../runs/renamed-nodes.ts';
 
 export interface MoveOptions {
   readonly renamed?: Renamed | undefined;
-  /** `renamed` is for several DAGs, so each run takes the entries that describe a change of its own. */
+  /** Whether `renamed` covers several DAGs. Each run then uses only the entries that apply to its DAG. */
   readonly isForMany?: boolean | undefined;
   readonly isDryRun?: boolean | undefined;
-  /** The name of the token that has asked for it. */
+  /** The name of the token that requested the move. */
   readonly actor?: string | undefined;
 }
 
@@ -39,7 +39,10 @@ const MOVED_AT_ONCE_MAX = 50;
 const RUNNING = 'It is running. Move it when it is suspended.';
 const DELETED = 'Its function or DAG has been deleted.';
 
-/** A kept function has another number, but the nonce of its save. `undefined` for data that has none. */
+/**
+ * Identifies a set of versions by their nonces, because a run's stored copy of a function has a different
+ * version number. `undefined` if a definition has no nonce.
+ */
 function savesOf({ dags, functions }: BroughtDefinitions): string | undefined {
   const all = [...dags, ...functions];
   if (all.some(({ nonce }) => nonce === undefined)) return undefined;
@@ -53,7 +56,10 @@ export class Moves {
     this.#deps = deps;
   }
 
-  /** On the controller. Resolves when durable. A run that has the newest versions counts as moved. */
+  /**
+   * Call on the controller. Resolves when the moves are durable. A run that is already current counts as
+   * moved.
+   */
   move(ids: readonly InvocationId[], options: MoveOptions = {}): Promise<MovedInvocations> {
     return this.moveEach(ids, (id) => this.moveOne(id, options));
   }
@@ -101,7 +107,7 @@ export class Moves {
     const pinned = await accepted.programs.definitionsOf(run);
     if (pinned === undefined || !isWaitingRun(saved))
       return isAtRest(run) ? this.#incompatibilityOfUnpinned(run) : RUNNING;
-    // Nothing is awaited from here on, so the run gets the very versions that it was fitted to.
+    // Do not await between here and `take`, so that the run gets exactly the versions it was checked against.
     const target = catalog.targetOf(run.program);
     if (target === undefined) return DELETED;
     if (target.kind === 'function') return 'Its arguments do not fit the newest version.';
@@ -125,7 +131,7 @@ export class Moves {
     return undefined;
   }
 
-  /** A run that has fixed no versions yet takes the newest by itself, if its arguments fit them. */
+  /** A run that has not pinned its versions yet uses the newest ones anyway, if its arguments fit them. */
   async #incompatibilityOfUnpinned(run: Run): Promise<string | undefined> {
     const { catalog } = this.#deps;
     if (catalog.targetOf(run.program) === undefined) return DELETED;

@@ -1,6 +1,6 @@
 /**
- * Finds the runs at an address (docs/internals/runs.md#names), and remembers which ones a request has
- * chosen, so that its repeat reaches no later run of the same name.
+ * Finds the runs at an address (docs/internals/runs.md#names). Records which runs a request selected, so that
+ * a duplicate of the request does not reach a later run with the same name.
  */
 import {
   fail,
@@ -34,15 +34,15 @@ export interface NamedRunsDependencies {
   readonly masking: RunMasking;
 }
 
-/** So many runs of the history are looked at. */
+/** The maximum number of runs to read from the history. */
 const LISTED_MAX = 200;
-/** A worker's clock may be so far behind the controller's, and must not let a run escape its cancellation. */
+/** How far a worker's clock may lag behind the controller's without letting a run escape its cancellation. */
 const SKEW_MS = 5;
 
 /**
- * Whether the signal passes over the run. `cancel` and then `start` under one name replace a run, and of
- * several callers that do so concurrently, the last must keep its own. A resume may be early for another's
- * run.
+ * Whether the run started after the signal was sent, so that the signal skips it. Callers replace a run with
+ * `cancel` and then `start` under the same name. If several do so concurrently, the last caller's run must
+ * survive. A resume may arrive before a run that another caller starts, so it does not skip that run.
  */
 function isStartedAfter({ saved: { note, startedAtMs } }: Run, signal: SignalNote): boolean {
   const { segment, order = Infinity, sentAtMs = Infinity, resume } = signal;
@@ -74,7 +74,7 @@ export class NamedRuns {
     this.#deps = deps;
   }
 
-  /** The runs that this signal has chosen, now or in an earlier delivery. */
+  /** The runs that this signal selects. A redelivered signal gets the same runs as its first delivery. */
   async chosenBy(note: SignalNote, address: RunAddress): Promise<readonly InvocationId[]> {
     const { ends } = this.#deps.invocations.accepted.store;
     const key = `signal\n${note.id}`;
@@ -87,7 +87,7 @@ export class NamedRuns {
     return chosen;
   }
 
-  /** The one run at the address. A repeat of a request with an idempotency key gets the same. */
+  /** The single run at the address. A duplicate request with the same idempotency key gets the same run. */
   async runToResume(
     address: RunAddress,
     request: string | undefined,
@@ -112,7 +112,7 @@ export class NamedRuns {
     return isRepeat ? run.id : undefined;
   }
 
-  /** With the synchronous calls in progress, which have no entry in the index. */
+  /** The runs to cancel, including synchronous calls in progress, which have no entry in the name index. */
   async #toCancel(address: RunAddress, note: SignalNote): Promise<InvocationId[]> {
     const { table } = this.#deps.invocations.accepted;
     const accepted = await this.#accepted(address, note, Infinity);
@@ -132,7 +132,7 @@ export class NamedRuns {
     for await (const id of runsNamed(cluster.ownStore, changeName(name, masking.seal))) {
       const run = await invocations.accepted.table.withRun(id, async (one) => one);
       if (run === undefined || run.state.status === 'ended' || isTrial(run.saved)) continue;
-      // Its end is certain, so a run that replaces it has the name to itself.
+      // Skip a run that is being cancelled, so that its replacement is the only run with the name.
       if (segmentOf(run)?.isCancelled === true) continue;
       if (signal !== undefined && isStartedAfter(run, signal)) continue;
       if ((await this.#isOf(dag, run.program)) && found.push(id) === limit) break;
@@ -148,7 +148,9 @@ export class NamedRuns {
     return found;
   }
 
-  /** A former name leads to its DAG. The runs of a deleted DAG stay under the name that it had. */
+  /**
+   * Whether the program belongs to the named DAG. Former names match, and a deleted DAG keeps its last name.
+   */
   async #isOf(dag: string, program: Program): Promise<boolean> {
     const { dags } = this.#deps.catalog;
     if (program.kind !== 'dag') return false;

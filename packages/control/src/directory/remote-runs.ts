@@ -1,6 +1,7 @@
 /**
- * The controller's view of the synchronous invocations that the machines run by themselves. It adds those
- * that have ended to the history, and asks for those that run. A machine that does not answer is left out.
+ * The controller's view of the synchronous invocations that machines run on their own. Adds finished
+ * invocations to the history, and queries the machines for running ones. Skips a machine that does not
+ * respond.
  */
 import type { LogEntry } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
@@ -28,9 +29,9 @@ import {
 export interface RemoteRunsDependencies {
   readonly machines: Machines;
   readonly history: RunRecorder;
-  /** The run's record has arrived. */
+  /** Called when a run's record has arrived. */
   readonly onEnded: (id: InvocationId) => void;
-  /** Whether somebody waits for a call of `onEnded`, which closed batches do not make. */
+  /** Whether anybody is waiting for `onEnded`, which is not called for the runs in a closed batch. */
   readonly isEndAwaited: () => boolean;
 }
 
@@ -57,7 +58,10 @@ export class RemoteRuns {
     this.#starts = (await this.recent()).map(({ id, firstBlock }) => [id, firstBlock]);
   }
 
-  /** Takes records until `signal` aborts. Call when the history is open: the machines keep them until then. */
+  /**
+   * Accepts run records until `signal` aborts. Call once the history is open; machines buffer them until
+   * then.
+   */
   async start(signal: AbortSignal): Promise<void> {
     const take = (batch: RunBatch) => this.#onBatch(batch).then(() => true as const);
     const { machines, history } = this.#deps;
@@ -76,8 +80,9 @@ export class RemoteRuns {
   }
 
   /**
-   * The runs that the history does not have. By then it has all others that were answered before this call.
-   * @param hasWholeArguments by default those of running invocations are cut as in a list
+   * The runs that are not in the history. When this resolves, the history has every other run that was
+   * answered before the call.
+   * @param hasWholeArguments by default, the arguments of running invocations are truncated as in a list
    */
   async recent(hasWholeArguments = false): Promise<readonly RunRecord[]> {
     const { machines } = this.#deps.machines.view();
@@ -95,7 +100,9 @@ export class RemoteRuns {
     return this.#retained.get(id) ?? running;
   }
 
-  /** Resolves when the invocation has ended, or its machine; `undefined` if no machine can be running it. */
+  /**
+   * Resolves when the invocation ends or its machine is gone; `undefined` if no machine can be running it.
+   */
   whenSettled(id: InvocationId): Promise<unknown> | undefined {
     const machine = this.#machineOf(id);
     if (machine === undefined) return undefined;
@@ -108,7 +115,7 @@ export class RemoteRuns {
     return settled;
   }
 
-  /** Drops the records that are kept in place of a history. */
+  /** Drops the records that are kept in memory because the history could not take them. */
   forget(ids: readonly InvocationId[]): void {
     for (const id of ids) {
       const run = this.#retained.get(id);

@@ -46,7 +46,9 @@ export const mocked = (value: string | undefined): Given => ({
   ...MARKS,
 });
 
-/** A number that was cut would still parse, but none is as long as a preview. */
+/**
+ * Whether a result is complete. A truncated number would still parse, but no number is as long as a preview.
+ */
 function isWhole(text: string): boolean {
   try {
     JSON.parse(text);
@@ -87,7 +89,10 @@ const sendersIn = (events: readonly EventRecord[]): string[] => [
   ),
 ];
 
-/** A retry has no events of the nodes that the run before it has committed, so it takes that run's. */
+/**
+ * Adds to a retry the outcomes that the previous run committed, because the retry has no events for those
+ * nodes.
+ */
 export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
   const isTaken = (node: NodeId): boolean =>
     !retry.outcomes.has(node) && before.given?.has(node) !== false;
@@ -101,7 +106,10 @@ export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
   };
 }
 
-/** For a run that has kept no log, since its handler has been given the port `requests` only afterwards. */
+/**
+ * Rebuilds the request log from the trace, for a run that kept none because its handler got the `requests`
+ * port only later.
+ */
 function requestLogOf(
   { id }: RunRecord,
   events: readonly EventRecord[],
@@ -120,7 +128,7 @@ function requestLogOf(
     const sent = own
       .filter((one) => one.kind === 'fetch.finished')
       .filter((one) => !isSafeRequest(one) && one.notSent === undefined);
-    // Each attempt that gets a recorded response tells of the request again.
+    // Deduplicate, because each attempt that reuses a recorded response reports the request again.
     const requests = Array.from(
       new Map(sent.map((one, at) => [one.request ?? -1 - at, one])).values(),
       ({
@@ -149,8 +157,9 @@ function requestLogOf(
 }
 
 /**
- * A failed run with the request that a dry run has sent with its keys, for its retry and its handler.
- * @param events those of the dry run, under the paths of the failed run
+ * Adds to a failed run the request that a dry run sent with its idempotency keys, so that its retry and its
+ * handler know about that request.
+ * @param events the dry run's events, with the node paths of the failed run
  */
 export function withSentBy(
   past: PastRun,
@@ -160,7 +169,7 @@ export function withSentBy(
   const { senders = [], requestLog, keyedRequests } = past;
   const { keyedRequests: own } =
     events.findLast((event) => event.kind === 'invocation.finished') ?? {};
-  // A retry has begun with the log of the run before it.
+  // A retry starts with the previous run's log, which may already include this dry run.
   const isToAdd = requestLog?.includes(`"invocation":"${dryRun.id}"`) === false;
   return {
     ...past,
@@ -171,7 +180,10 @@ export function withSentBy(
   };
 }
 
-/** A run of an earlier release has kept none, and the trace of any run may be off or lost. */
+/**
+ * The run's keyed requests. They may be unknown: earlier releases did not record them, and a trace can be
+ * disabled or lost.
+ */
 function keyedRequestsOf(
   { attempts }: RunRecord,
   events: readonly EventRecord[],
@@ -179,7 +191,8 @@ function keyedRequestsOf(
   const ends = events.filter((event) => event.kind === 'invocation.finished');
   const end = ends.at(-1);
   if (end === undefined) return attempts > 0 ? UNKNOWN_KEYED_REQUESTS : undefined;
-  // A new controller may tell the end again, and lack the requests whose intents were still on their way.
+  // Merge all end events. A new controller may report the end again, without the requests whose intents were
+  // still in flight.
   const texts = ends.flatMap((other) =>
     other.segment === end.segment ? (other.keyedRequests ?? []) : [],
   );
@@ -209,7 +222,7 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const { status, consistency, arguments: args, program, related } = run;
   const kept = end && parseKeptGiven(end.given ?? '[]');
-  // A wait whose timeout has failed the run asks again.
+  // If a wait's timeout failed the run, drop that outcome, so that a retry waits again.
   const isCause = (path: string, outcome: Given): boolean =>
     end?.error?.type === 'timeout' && end.error.node === path && 'isTimedOut' in outcome;
   const given = kept && new Map([...kept].filter(([path, one]) => !isCause(path, one)));
@@ -279,7 +292,10 @@ export function givenOfRerun(
   return succeed(given);
 }
 
-/** The waits that were open begin again. The new trace shows the skipped nodes, or they would seem done. */
+/**
+ * The outcomes for a retry. Open waits start over. Skipped nodes are marked so that they appear in the new
+ * trace, where they would otherwise look completed.
+ */
 function retried({ given, status, related, hasCommitted }: PastRun): Result<GivenOutcomes> {
   if (!hasRunFailed({ status })) {
     const detail = `Only a run that has failed can be retried, and this one is "${status}". Name "only" or "from".`;

@@ -65,7 +65,7 @@ const deliveryInProgress = (run: InvocationId): Failure => ({
 
 /** How long a retry waits for another run that holds the key of its delivery. */
 const KEY_WAIT_MS_MAX = 30_000;
-/** The holder of a key may not be a run yet, and then has no end to wait for. */
+/** The poll interval while a key's holder is not a run yet, and so has no end to wait for. */
 const KEY_POLL_MS = 10;
 
 type Caller = Pick<RetryRequest, 'identity' | 'isAsync' | 'actor'>;
@@ -132,7 +132,7 @@ export class Retries {
     const { name } = (await runs.find(newest)) ?? {};
     const retry = await this.#withOrigin({ ...bound, name });
     if (deliveryKey === undefined) return this.#startWithOwnKey(newest, retry, caller);
-    // Neither of these starts a run: both get the answer of an earlier request.
+    // Neither case starts a run. Both get the response of an earlier request.
     const isRepeat =
       family[0] !== newest ||
       (identity && (await cluster.gateway.recall(identity.key))) !== undefined;
@@ -199,7 +199,7 @@ export class Retries {
     return fail(NO_CONTROLLER);
   }
 
-  /** The failure triggers take a retry as they take the first run of its family. */
+  /** Marks a retry with its origin, so that failure triggers treat it like the first run of its family. */
   async #withOrigin(bound: BoundRequest): Promise<BoundRequest> {
     const { runs, invocations, isFailureTrigger } = this.#deps;
     const { firstRun, handles } = bound.related ?? {};
@@ -214,7 +214,8 @@ export class Retries {
   }
 
   /**
-   * `undefined` if another request has been first. The failed run's turn lasts until its retry is durable.
+   * Starts the retry, holding the failed run's lock until the retry is durable. Resolves to `undefined` if
+   * another request started it first.
    */
   #start<T>(
     failed: InvocationId,
@@ -258,13 +259,14 @@ export class Retries {
     const forgotten = forgottenRetry(id);
     if (run === undefined) return fail(forgotten);
     if (isAsync || !hasRunEnded(run)) return succeed({ status: 'joined', run });
-    // The request that has started the run gets its first answer, which the history may have masked.
+    // If this request started the run, return the original response, because the history's copy may be
+    // masked.
     const first = identity && (await invocations.submit(fail(forgotten), identity, false));
     const isNew = first === undefined || (!first.ok && first.failure === forgotten);
     return isNew ? succeed({ status: 'joined', run }) : first;
   }
 
-  /** A link goes once neither of its runs can be found, and no wait of the family can be resumed. */
+  /** A link can be deleted once neither of its runs can be found and no wait in the family can be resumed. */
   async #isLinkInUse(id: InvocationId): Promise<boolean> {
     const { invocations, runs } = this.#deps;
     const [newest] = await invocations.accepted.store.retries.familyFrom(id);

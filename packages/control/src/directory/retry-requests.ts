@@ -1,6 +1,6 @@
 /**
- * Remembers the `Idempotency-Key` of a request for a retry that runs under the key of its endpoint. Storage has
- * no record under the request's own key then, so a repeat could otherwise retry the retry.
+ * Records the `Idempotency-Key` of a retry request when the retry runs under its endpoint's key. Storage then
+ * has no record under the request's own key, so a duplicate request could otherwise retry the retry.
  */
 import { fail, type InvocationId, type Result, succeed } from '@stormglass/core';
 import {
@@ -32,7 +32,7 @@ export class RetryRequests {
     return this.#records.entryOf(retry, { identity, atMs: this.#ports.nowMs() });
   }
 
-  /** The run that this request has started before, if any. Fails if another request had its key. */
+  /** The run that this request already started, if any. Fails if a different request used the same key. */
   async startedBy(
     identity: RequestIdentity,
     family: readonly InvocationId[],

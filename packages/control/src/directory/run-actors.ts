@@ -32,24 +32,30 @@ export class RunActors {
     return this.#records.entryOf(retry, [{ action: 'retry', actor, atMs: this.#ports.nowMs() }]);
   }
 
-  /** Does nothing without an actor. A full disk must not hinder a cancellation, so it never rejects. */
+  /**
+   * Records who cancelled the runs, if there is an actor. Never rejects, so a full disk cannot block a
+   * cancellation.
+   */
   async addCancel(ids: readonly InvocationId[], actor: string | undefined): Promise<void> {
     if (actor === undefined) return;
     const added = { action: 'cancel', actor, atMs: this.#ports.nowMs() } as const;
-    // A run is cancelled once, by whoever has asked first.
+    // Only the first cancellation of a run is recorded.
     const add = (before: RunAction[] = []) =>
       before.some(({ action }) => action === 'cancel') ? undefined : [...before, added];
     for (let at = 0; at < ids.length; at += SAVED_AT_ONCE_MAX)
       await this.#records.change(ids.slice(at, at + SAVED_AT_ONCE_MAX), add).catch(ignoreRefusal);
   }
 
-  /** The fields of the run's status. A run can be shown while the store is out of reach. */
+  /**
+   * The actor fields of the run's status. Empty if the store is unreachable, so that the run can still be
+   * shown.
+   */
   async of({
     id,
     status,
   }: Pick<RunRecord, 'id' | 'status'>): Promise<Pick<InvocationStatus, 'actor' | 'actions'>> {
     const isCancelled = status === 'cancelled';
-    // A cancellation may have come too late.
+    // Omit a cancellation that came too late to take effect.
     const actions = (await this.#load(id).catch(ignoreRefusal))?.filter(
       ({ action }) => action !== 'cancel' || isCancelled,
     );

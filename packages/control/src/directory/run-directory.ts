@@ -49,7 +49,7 @@ import { Supersessions } from './supersessions.ts';
 
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 
-/** A rerun looks for a result in so many of the runs before a retry. */
+/** How many earlier runs of a family a rerun searches for a result. */
 const RETRIES_READ_MAX = 50;
 
 const DELIVERY_PAUSES_MS = [5, 10, 20, 40, 80, 160, 320, 640, 1_000];
@@ -65,7 +65,7 @@ export interface RunDirectoryDependencies {
   readonly turns: ControlPorts['turns'];
   readonly store: Store;
   readonly pinsMax: number | undefined;
-  /** When `at` of the log's events was 0, in milliseconds since 1970. */
+  /** The time from which log events count `at`, in milliseconds since 1970. */
   readonly epochMs: number;
   /** See `ControlCluster.driftMs`. */
   readonly driftMs?: (() => number) | undefined;
@@ -149,7 +149,7 @@ export class RunDirectory {
     return this.#pinnedEarly.values().some((id) => machineOfInvocation(id) !== undefined);
   }
 
-  /** The history has been given the run's record. */
+  /** Call after passing the run's record to the history. */
   onAdded(id: InvocationId): void {
     if (this.#pinnedEarly.has(id)) this.pin(id, true).catch(ignoreRefusal).catch(this.#deps.onBug);
   }
@@ -177,13 +177,13 @@ export class RunDirectory {
     return stop;
   }
 
-  /** Does nothing if the invocation has ended or is unknown. For a run that waits it is durable. */
+  /** Cancels an invocation, unless it has ended or is unknown. Cancelling a waiting run is durable. */
   async cancel(id: InvocationId, caller?: InvocationId): Promise<void> {
     await this.#deps.invocations.cancelDurably(id, caller);
     this.#deps.remote?.cancel(id);
   }
 
-  /** Like {@link cancel}. None of these runs begins from now on. */
+  /** Like {@link cancel}, for several runs. None of them can start after this call. */
   async cancelTogether(ids: readonly InvocationId[]): Promise<void> {
     await this.#deps.invocations.cancelTogether(ids);
     for (const id of ids) this.#deps.remote?.cancel(id);
@@ -208,7 +208,7 @@ export class RunDirectory {
         : { ...concern, isDismissed: concern.isDismissed ?? run.isDismissed === true };
     if (before.some(isMeant))
       await this.#deps.invocations.accepted.concerns.change(id, (all) => all.map(change));
-    // Lists of runs go by the run's own record.
+    // Also update the run's own dismissal record, which is what run lists filter on.
     const isOfFailure = status === 'failed' && (group === undefined || !before.some(isMeant));
     const isWhole = status === 'succeeded' && before.map(change).every((one) => one.isDismissed);
     if (isDismissed && (isOfFailure || isWhole)) await this.#dismissals.change([id], () => true);
@@ -219,7 +219,7 @@ export class RunDirectory {
   /** All runs of these targets that are running or suspended, oldest first. */
   async inProgress(targets: RunFilter['targets']): Promise<readonly RunRecord[]> {
     const running = () => this.#inMemory({ targets, status: ['running'] }, Infinity);
-    // The memory is read twice, because runs are suspended and resumed meanwhile.
+    // Read the in-memory runs before and after the scan, because runs may be suspended or resumed during it.
     const pages = [await running()];
     for (let before: number | undefined; before !== 0;) {
       const { runs, reached } = await this.#suspended.list({ targets, before }, Infinity);
@@ -236,13 +236,16 @@ export class RunDirectory {
     return [...(await this.inProgress([])), ...(await this.#inMemory({ targets: [] }, Infinity))];
   }
 
-  /** Removes what the controller has of these ended runs beside the history. Their links have only ids. */
+  /**
+   * Removes the controller's data about these ended runs, apart from the history. Their links can stay,
+   * because they contain only ids.
+   */
   async forget(ids: readonly InvocationId[], failed: readonly InvocationId[]): Promise<void> {
     const { invocations, remote } = this.#deps;
     const { table, store, concerns } = invocations.accepted;
     invocations.release(ids);
     remote?.forget(ids);
-    // The removal of an accepted run's record takes the run's turn. Here it waits for no mark.
+    // Remove an accepted run's record under the run's lock, without waiting for its concerns to be saved.
     for (const id of ids) if (table.isBusy(id)) await table.send(id, { type: 'forgotten' });
     for (const id of failed) await store.ends.forgetValuesOf(id);
     const concerned = await concerns.records.ids();
@@ -256,8 +259,8 @@ export class RunDirectory {
   }
 
   /**
-   * A starter has the id of a run a moment before its note is delivered. Resolves when such a run can be
-   * found, or after a while.
+   * Waits briefly until a run started by a note can be found. The starter gets the run's id shortly before
+   * the note is delivered.
    */
   async whenDelivered(id: InvocationId): Promise<void> {
     if (!isNoteId(id)) return;
@@ -302,7 +305,10 @@ export class RunDirectory {
     return dags;
   }
 
-  /** A run can be shown while the store is out of reach. A retry reads the link again before it starts. */
+  /**
+   * Adds what happened to the run later, such as a retry or a dismissal. Store failures are ignored, so that
+   * the run can still be shown. That is safe, because a retry rereads the link before it starts.
+   */
   async #withSettlement(run: RunRecord): Promise<RunRecord> {
     const isOnHold = run.status === 'suspended' && this.#deps.invocations.accepted.isOnHold(run);
     const settled = hasRunFailed(run) ? await this.#withSequel(run) : run;
@@ -322,7 +328,7 @@ export class RunDirectory {
     return superseded === undefined ? linked : { ...linked, superseded };
   }
 
-  /** A run that is retried keeps only the entries that its retry does not take on. */
+  /** Adds the run's concerns. A retried run keeps only those that do not pass to its retry. */
   async #withConcerns(run: RunRecord): Promise<RunRecord> {
     const { isLeading, concerns } = this.#deps.invocations.accepted;
     if (!isLeading || isTrial(run)) return run;
@@ -352,12 +358,12 @@ export class RunDirectory {
     const tellsApart = status.includes('failed') !== status.includes('cancelled');
     if ((retried ?? dismissed) === undefined && !tellsApart) return filter;
     const { retries } = this.#deps.invocations.accepted.store;
-    // Runs can be listed while the store is out of reach.
+    // Ignore a store failure, so that runs can still be listed.
     const found = await retries.cancelled.ids().catch(ignoreRefusal);
     const cancelledRuns = found?.size === 0 ? undefined : found;
     const linked = retried === undefined ? undefined : await retries.sequels.ids();
     const retriedRuns = cancelledRuns === undefined ? linked : linked?.difference(cancelledRuns);
-    // Scripts and older commands retry whatever this filter finds.
+    // Exclude superseded runs, because scripts and older commands retry whatever this filter finds.
     const superseded = retried === false ? await this.groups.supersededRuns() : undefined;
     const isSettled = retried === true || dismissed === true;
     return {
@@ -369,12 +375,14 @@ export class RunDirectory {
     };
   }
 
-  /** Only the history's time limit can leave a page empty that has a cursor. */
+  /**
+   * Lists a page of runs. A page with a cursor is empty only if the history's search reached its time limit.
+   */
   async list(asked: RunFilter, limit: number): Promise<RunPage> {
     const filter = await this.#withSettledRuns(asked);
     const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
     const suspended = await this.#suspended.list(filter, limit + 1);
-    // A run that was resumed meanwhile is in neither. It is in the memory of this machine now.
+    // A run resumed between the two reads above is in neither result, so read this machine's memory again.
     const woken = needsEvents(filter) ? [] : await this.#amongRecent(filter, limit + 1, []);
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
       runs: [],
@@ -410,7 +418,7 @@ export class RunDirectory {
   async latestOf(dags: readonly string[]): Promise<LatestRuns> {
     const { invocations, history, remote } = this.#deps;
     const elsewhere = (await remote?.recent()) ?? [];
-    // Taken first, because a run leaves the memory when it ends.
+    // Read memory before the history, because a run leaves memory when it ends.
     const recent = invocations.all(newestOfEachProgram);
     const recorded = await history.reader()?.latest(dags);
     const latest: LatestRuns = new Map();
@@ -462,7 +470,10 @@ export class RunDirectory {
       ?.summaries(runs.map(({ id, firstBlock }) => ({ id, firstBlock })));
   }
 
-  /** The matching runs that the history may lack. If only events can tell, none, once the log has them. */
+  /**
+   * The matching runs that the history may lack. If the filter needs events, waits until the log has them and
+   * returns no runs.
+   */
   async #inMemory(filter: RunFilter, limit: number): Promise<readonly RunRecord[]> {
     const elsewhere = (await this.#deps.remote?.recent(filter.argument !== undefined)) ?? [];
     if (needsEvents(filter)) {
@@ -489,7 +500,8 @@ export class RunDirectory {
       if (runs.length < limit) offer(runOf(record));
     });
     await mapInSlices(this.#deps.turns, elsewhere, offer);
-    // This machine's service has its synchronous runs, and reports them like any other machine.
+    // Deduplicate: this machine's synchronous runs are both in its service and in its report to the
+    // controller.
     const byId = new Map(runs.map((run) => [run.id, run]));
     return [...byId.values()].toSorted(newestFirst).slice(0, limit);
   }
@@ -515,7 +527,7 @@ export class RunDirectory {
   async pin(id: InvocationId, pinned: boolean): Promise<void> {
     const { invocations, history, remote, store } = this.#deps;
     const key = `${EARLY_PIN_PREFIX}${id}`;
-    // Its record may arrive right behind the answer that it runs.
+    // Pin early, because the run's record may arrive right after the reply that it is still running.
     if (pinned && remote !== undefined) this.#pinnedEarly.add(id);
     const isElsewhere = remote !== undefined && (await remote.find(id))?.status === 'running';
     if (
@@ -558,7 +570,7 @@ export class RunDirectory {
 
   /** All that a rerun needs of a run; `null` if it is unknown. */
   async findPast(id: InvocationId): Promise<PastRun | null> {
-    // Only the history's record says so itself.
+    // Check the table, because only a record from the history says whether the run was accepted.
     const isAccepted = this.#deps.invocations.accepted.table.get(id) !== undefined;
     const run = await this.find(id);
     if (run === undefined) return null;
@@ -610,7 +622,10 @@ export class RunDirectory {
     return past;
   }
 
-  /** A run that has ended in the queue has no events. Its origin may tell the outcomes that it was given. */
+  /**
+   * The outcomes that a run started with, if it ended while queued and so has no events. They are inferred
+   * from its origin where possible.
+   */
   async #givenAtStart({
     attempts,
     related,
@@ -622,7 +637,7 @@ export class RunDirectory {
       const isKnown = (trigger ?? startedBy) !== undefined;
       return isKnown ? { given: new Map(), requestLog: EMPTY_REQUEST_LOG } : {};
     }
-    // The paths in all of these are those of the run before.
+    // All of these use the node paths of the previous run.
     const { given, family, senders, dags, requestLog, keyedRequests } =
       (await this.findPast(related.retryOf)) ?? {};
     return { given, family, senders, dags, requestLog, keyedRequests };

@@ -1,5 +1,5 @@
 /**
- * Counts and lists the runs that somebody has to settle (docs/studio/debugging.md#to-do).
+ * Counts and lists the runs that need attention (docs/studio/debugging.md#to-do).
  */
 import type { RunGroupList } from '@stormglass/contract';
 import type { ControlPorts } from '../ports/ports.ts';
@@ -48,13 +48,17 @@ interface RunGroupsDependencies extends RunFinder {
   readonly recentFailures: () => Promise<readonly RunRecord[]>;
 }
 
-/** Looking at the clock costs more than counting a run. */
+/**
+ * How many runs to count between checks of the time slice. Reading the clock costs more than counting a run.
+ */
 const RUNS_PER_LOOK = 1_024;
 
-/** A reader waits for the lookups of the newest failed deliveries. The periodic sweep takes all. */
+/**
+ * How many of the newest failed deliveries are looked up while a reader waits. The periodic sweep covers all.
+ */
 const DELIVERIES_PER_READ_MAX = 2_000;
 
-/** Nobody else has heard of a concern, so it must not lie beneath many failures. */
+/** Concerns sort before failures. They are reported nowhere else, so they must not be buried. */
 const URGENCY = ['suspended', 'succeeded', 'failed'];
 
 const mostUrgentFirst = (a: CountedGroup, b: CountedGroup): number =>
@@ -147,7 +151,7 @@ export class RunGroups {
   }
 
   async #allFailed(): ReturnType<FailedRuns['all']> {
-    // Taken first, because a run leaves the memory when the history has it.
+    // Read memory first, because a run leaves memory once the history has it.
     return this.failed.all((await this.#deps.recentFailures()).flatMap(membersOf));
   }
 
@@ -169,7 +173,9 @@ export class RunGroups {
     return supersessions.links.ids();
   }
 
-  /** Calls back with each unsettled run of the wanted groups, which are all of these targets. */
+  /**
+   * Calls `visit` for each unsettled run in the wanted groups. All wanted groups must belong to `targets`.
+   */
   async #visit(
     { targets, isWanted, needsPerson = false, with: added }: Choice,
     visit: (run: Member) => void,

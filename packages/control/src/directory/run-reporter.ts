@@ -1,6 +1,6 @@
 /**
- * Tells the controller of a machine's synchronous invocations: sends the records of those that have ended,
- * in batches, and answers questions about those that run. Records wait while there is no controller.
+ * Reports a machine's synchronous invocations to the controller. Sends the records of finished invocations in
+ * batches, and answers queries about running ones. Records are buffered while there is no controller.
  */
 import type { Usage } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
@@ -23,14 +23,14 @@ import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import { type InvocationRecord, runOf } from '../runs/invocation-record.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 
-/** How long a record waits for others, and so how much the history loses with this machine. */
+/** How long a record waits to be batched, and so how much history is lost if this machine dies. */
 const BATCH_DELAY_MS = 20;
 const BATCH_LENGTH_MAX = 512 * 1024;
-/** A longer batch has a large run. Compressing that here would hold up other calls. */
+/** A longer batch contains a large run. Compressing it here would delay other calls. */
 const CLOSED_LENGTH_MAX = 2 * BATCH_LENGTH_MAX;
-/** Characters waiting for a controller. Further records are dropped, because answers must not wait. */
+/** The maximum backlog, in characters. Further records are dropped, because responses must not wait. */
 const BACKLOG_LENGTH_MAX = 128 * 1024 * 1024;
-/** The length of a record beside its arguments and its answer. */
+/** The length of a record, excluding its arguments and its answer. */
 const RECORD_LENGTH = 200;
 
 export class RunReporter {
@@ -45,7 +45,7 @@ export class RunReporter {
   #cancelTimer: Cancel | undefined;
   /** Resolves when the last flush that was asked for is over. */
   #flushed: Promise<void> = Promise.resolve();
-  /** That flush has not begun, so it will take whatever is added. */
+  /** Whether a flush is queued but has not started, so that it will include any record added now. */
   #isFlushDue = false;
 
   /** Answers the controller until the scope ends. */
@@ -90,7 +90,7 @@ export class RunReporter {
   }
 
   async #running({ id, hasWholeArguments }: RunningQuery): Promise<readonly RunRecord[]> {
-    // Taken before the flush: a run that ends in between is then told of twice, and not missed.
+    // Read before the flush, so that a run that ends in between is reported twice instead of being missed.
     const records = id
       ? [this.#invocations.find(id) ?? []].flat()
       : this.#invocations.all((runs) => runs.filter(({ saved }) => machineOfInvocation(saved.id)));
@@ -146,7 +146,10 @@ export class RunReporter {
     });
   }
 
-  /** One try, since only open records let a controller tell which of them it has. */
+  /**
+   * Sends a closed batch, without retrying. The controller can detect duplicates only in uncompressed
+   * records.
+   */
   async #sendClosed({
     runs,
     duplicates,

@@ -1,6 +1,7 @@
 /**
- * For each family, the dry runs that were told to send a request with its keys. The link is saved before such
- * a run begins, so the family's effects and its retry know of every request that may have left.
+ * Records, for each family, the dry runs that may send a request with its idempotency keys. The link is saved
+ * before such a run starts, so that the family's effects and its retry include every request that may have
+ * been sent.
  */
 import type { Failure, InvocationId } from '@stormglass/core';
 import type { ControlPorts } from '../ports/ports.ts';
@@ -8,7 +9,7 @@ import type { SendingDryRun } from '../protocol/accepted-records.ts';
 import type { Retention, RunSideRecords, RunSideStore } from '../runs/run-side-records.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 
-/** The effects of a family are read from the traces of all of them. */
+/** Limited, because listing a family's effects reads the trace of every such dry run. */
 const PER_FAMILY_MAX = 50;
 
 const TOO_MANY: Failure = {
@@ -43,7 +44,7 @@ export class SendingDryRuns {
     return refusal;
   }
 
-  /** For a run that has not begun after all. */
+  /** Removes the link of a dry run that did not start after all. */
   remove(firstRun: InvocationId, id: InvocationId): Promise<void> {
     return this.#records.change([firstRun], (before = []) => before.filter((one) => one.id !== id));
   }

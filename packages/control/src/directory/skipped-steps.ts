@@ -1,7 +1,7 @@
 /**
  * Finds the steps of a changed DAG that a run would skip, because it has already passed their place
- * (docs/guides/changing-a-service.md). A segment makes no call whose outcome is given, whatever lies before
- * it.
+ * (docs/guides/changing-a-service.md). A segment never makes a call whose outcome is given, regardless of
+ * which nodes now precede it.
  */
 import {
   canonicalJson,
@@ -22,7 +22,7 @@ export interface DagChange {
   readonly before: NodeTree<Dag>;
   readonly now: NodeTree<Dag>;
   readonly moves: NodeMoves;
-  /** From a path of `before` to that of `now`. */
+  /** Maps a node's path in `before` to its path in `now`. */
   readonly pathOf: (earlier: string) => string | undefined;
 }
 
@@ -51,10 +51,13 @@ export function earlierPathOf(
   return pathOf(earlier) === path && nodeAt(before, earlier) !== undefined ? earlier : undefined;
 }
 
-/** The run's progress at a node: it has its outcome, has its inputs, or takes those in each segment. */
+/**
+ * The run's progress at a node. A skipped or ended node has its outcome, a waiting node has its inputs, and
+ * an open node takes its inputs again in each segment.
+ */
 type Stage = 'skipped' | 'ended' | 'waiting' | 'open';
 
-/** Whether the earlier DAG had this edge, or a way in its place through nodes that are gone. */
+/** Whether the earlier DAG had this edge, or an equivalent path through nodes that have been removed. */
 function hasHadEdge(change: DagChange, path: string, edge: DagEdge, stage: Stage): boolean {
   const [from, to] = [pathIn(parentOf(path), edge.from), path].map((nodePath) =>
     earlierPathOf(change, nodePath),
@@ -119,8 +122,8 @@ function incompatibilityOfPassed(
 }
 
 /**
- * The like for all nodes of a sub-DAG that has ended. Rounds and items that have ended do not count, or no
- * change could reach a run that stays in its loop.
+ * Applies the same check to all nodes of a finished sub-DAG. Finished rounds and items are ignored, or no
+ * change could ever reach a run that stays in its loop.
  */
 function incompatibilityOfEndedCall(
   change: DagChange,
@@ -141,8 +144,8 @@ function incompatibilityOfEndedCall(
 }
 
 /**
- * Why a list or a loop that is in progress cannot continue. @param begun how many of its calls are in
- * progress
+ * Why a list or a loop that is in progress cannot continue.
+ * @param begun how many of its calls are in progress
  */
 function incompatibilityOfUnfinished(earlier: DagNode, node: DagNode, path: string, begun: number) {
   const [placesBefore, places] = [earlier, node].map(
@@ -155,14 +158,14 @@ function incompatibilityOfUnfinished(earlier: DagNode, node: DagNode, path: stri
   if (listOf(earlier) !== listOf(node)) return `The unfinished list ${path} would get other items.`;
   if (earlier.repeat?.into !== node.repeat?.into)
     return `The "into" of the unfinished loop ${path} has changed.`;
-  // A segment would end before it has met the later items, and forget what they have done.
+  // With a lower concurrency, a segment would end before reaching the later items, and lose their progress.
   if (node.each !== undefined && places !== placesBefore && begun > (places ?? 0))
     return `${begun} items of ${path} have begun, which is more than its new "concurrency".`;
   return undefined;
 }
 
 export interface Passage {
-  /** Without those of skipped nodes that the change may let run. */
+  /** The run's outcomes, without those of skipped nodes that may run after the change. */
   readonly outcomes: GivenOutcomes;
   /** The calls of DAGs that the next segment walks. */
   readonly calls: readonly DagCall[];

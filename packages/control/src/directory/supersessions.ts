@@ -1,7 +1,7 @@
 /**
- * Finds the failed runs whose work another run with the same idempotency key has done
- * (docs/internals/runs.md#redeliveries). The idempotency record of that run is the evidence. It expires after
- * a day, so the controller copies what it finds into a link beside the failed run.
+ * Finds failed runs whose work was done by another run with the same idempotency key
+ * (docs/internals/runs.md#redeliveries). The evidence is the other run's idempotency record. That record
+ * expires after a day, so the controller saves what it finds as a link beside the failed run.
  */
 import { type InvocationId, segmentOfId } from '@stormglass/core';
 import {
@@ -29,15 +29,18 @@ import { RECORDS } from '../tables/all-tables.ts';
 interface SupersessionsDependencies {
   readonly cluster: ControlCluster;
   readonly invocations: InvocationService;
-  /** Finds a run without the records beside it. */
+  /** Finds a run's record without loading its side records. */
   readonly findRecord: (id: InvocationId) => Promise<RunRecord | undefined>;
 }
 
-/** A reader does not wait longer for a storage node that is unreachable. */
+/** How long a reader waits for an unreachable storage node. */
 const LOOKUP_MS_MAX = 1_000;
 const LOOKUPS_PER_BATCH = 200;
 
-/** Whether the run of this answer has done its event's work, or has committed a part and so owns the rest. */
+/**
+ * Whether the run that gave this answer has handled its event, or has committed part of the work and is
+ * therefore responsible for the rest.
+ */
 export const hasTakenEvent = (answer: InvocationAnswer): boolean =>
   (answer.checkpoint ?? answer.commit) !== undefined || isSuccessfulAnswer(answer);
 
@@ -68,7 +71,7 @@ export class Supersessions {
     await within(this.#deps.invocations.scope.timers, LOOKUP_MS_MAX, this.update(failed));
   }
 
-  /** Saves the links of those of the runs that are superseded. */
+  /** Looks up each run, and saves a link for those that are superseded. */
   async update(failed: readonly Member[]): Promise<void> {
     const { signal } = this.#deps.invocations.scope;
     for (let at = 0; at < failed.length && !signal.aborted; at += LOOKUPS_PER_BATCH)
@@ -81,13 +84,15 @@ export class Supersessions {
       );
   }
 
-  /** The link of a failed run, which this saves if it is new. Rejects if a record cannot be read. */
+  /**
+   * Finds what superseded a failed run, and saves the link if it is new. Rejects if a record cannot be read.
+   */
   async find(id: InvocationId, deliveryKey: string): Promise<Supersession | undefined> {
     if ((await this.links.ids()).has(id)) return this.links.get(id);
     for await (const answer of this.#recordedAnswers(deliveryKey)) {
       const found = hasTakenEvent(answer) ? await this.#supersessionBy(answer, id) : undefined;
       if (found === undefined) continue;
-      // On a full disk the next lookup finds it again.
+      // If the save fails, for example on a full disk, the next lookup finds the link again.
       await this.#deps.invocations.accepted.store.side
         .save([this.links.entryOf(id, found)])
         .catch(ignoreRefusal);
@@ -96,7 +101,7 @@ export class Supersessions {
     return undefined;
   }
 
-  /** Whether the answer is that of the failed run, of a run before it in its family, or of a retry. */
+  /** Whether the answer belongs to any run in the family that starts at `firstRun`. */
   async isOfFamily({ invocation }: InvocationAnswer, firstRun: InvocationId): Promise<boolean> {
     const family = await this.#deps.invocations.accepted.store.retries.familyFrom(firstRun);
     return family.includes(segmentOfId(invocation).run);
@@ -131,7 +136,7 @@ export class Supersessions {
     const startedAtMs = isNoteId(by)
       ? ((await findRecord(by))?.startedAtMs ?? failed.startedAtMs)
       : startedAtMsOf(by);
-    // That record had expired when the failed request came, so the request was a new one.
+    // The record had expired when the failed run's request arrived, so that request counted as new.
     if (failed.startedAtMs - startedAtMs > ANSWER_TTL_MS) return undefined;
     const endedAtMs = startedAtMs + answer.durationUs / 1_000;
     return { by, atMs: Math.min(endedAtMs, cluster.ports.nowMs()) };

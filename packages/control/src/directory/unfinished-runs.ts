@@ -1,5 +1,6 @@
 /**
- * Finds the accepted runs that match a filter and have not ended, without making a record of the others.
+ * Finds the unfinished accepted runs that match a filter, without building records for runs that do not
+ * match.
  */
 import type { RunTotal } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';

@@ -1,6 +1,6 @@
 /**
- * Refuses a deploy's rename that names no node of the runs which it is to move. They would all stay behind,
- * while the new code is live.
+ * Refuses a deploy whose rename matches no node of the runs to be moved. Otherwise all those runs would stay
+ * on the old version while the new code is live.
  */
 import { type Failure, nearestName } from '@stormglass/core';
 import { distance } from 'fastest-levenshtein';
@@ -12,7 +12,7 @@ interface Trees {
   readonly waiting: readonly NodeTree[];
   /** The DAGs of the space before the deploy. */
   readonly deployed: readonly NodeTree[];
-  /** The DAGs of the waiting runs after it. */
+  /** The DAGs of the waiting runs as they will be after the deploy. */
   readonly next: readonly NodeTree[];
 }
 
@@ -29,7 +29,7 @@ const has = (trees: readonly NodeTree[], path: string | null): boolean =>
 
 const idIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-/** The right spelling of a rename that lacks the nodes around its own, or that has a slip. */
+/** Suggests a correction for a rename that has a typo, or that omits the path of the enclosing nodes. */
 function meantBy(from: string, to: string | null, { waiting, next }: Trees): string | undefined {
   // Only a node that the deploy takes away needs a rename.
   const paths = [...new Set(waiting.flatMap((tree) => [...pathsIn(tree)]))].filter(
@@ -45,8 +45,8 @@ function meantBy(from: string, to: string | null, { waiting, next }: Trees): str
 }
 
 /**
- * A script may pass the same rename to every deploy. So one is left alone that has been carried out, or that
- * is about a DAG without waiting runs.
+ * Checks the renames. A script may pass the same rename to every deploy, so a rename is allowed if it was
+ * already applied, or if it concerns a DAG without waiting runs.
  */
 export function checkUnmatchedRenames(
   renamed: readonly (readonly [from: string, to: string | null])[],

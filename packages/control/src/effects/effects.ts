@@ -1,5 +1,5 @@
 /**
- * The effects of a run and its family, read from their traces. Where those have gaps, it says so.
+ * Reports the effects of a run and its family from their traces, and says where the traces have gaps.
  */
 import {
   type InvocationEffects,
@@ -62,7 +62,7 @@ export function effectsOf(
   const soFar = runs.slice(0, runs.findIndex(({ run }) => run.id === invocation) + 1);
   const writes = soFar.map(writesOf);
   const committed = writes.flatMap((ofRun) => ofRun.committed);
-  // Where events are missing, a write without a merge may have been committed all the same.
+  // If events are missing, a write without a merge event may still have been committed.
   const isCertain = soFar.slice(-1).every((one) => one.missing === undefined && !isInDoubt(one));
   const dropped = (isCertain && writes.at(-1)?.dropped) || [];
   const requests = requestsOf(runs, dryRuns, isHarmless).toSorted(

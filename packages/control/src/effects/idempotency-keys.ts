@@ -1,5 +1,5 @@
 /**
- * Judges whether a retry would send a request with the idempotency key that it had so far.
+ * Decides whether a retry would send a request with the same idempotency key as before.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
@@ -30,7 +30,7 @@ function scalarsOf(value: unknown): string[] {
   return typeof value === 'string' || typeof value === 'number' ? [String(value)] : [];
 }
 
-/** The successful calls whose segments have committed, or else the others. */
+/** The successful calls in committed segments, or in uncommitted segments if `areCommitted` is false. */
 const callsOf = (runs: readonly TracedRun[], areCommitted: boolean) =>
   runs.flatMap((traced) => {
     const segments = committedSegmentsOf(traced);
@@ -44,8 +44,9 @@ const resultsOf = (calls: ReturnType<typeof callsOf>): string[] =>
   calls.flatMap(({ result }) => scalarsOf(jsonOrNothing(result)));
 
 /**
- * *Only new items* derives an item's idempotency keys in this way from the key that remembers the item. That
- * key follows from the item's id, so it is the same in a retry even if the run has not committed it.
+ * The *Only new items* block derives an item's idempotency keys by hashing the storage key that records the
+ * item. That storage key depends on the item's id, so it is the same in a retry even if the run has not
+ * committed it.
  */
 const claimDigestsOf = (runs: readonly TracedRun[]): string[] =>
   runs
@@ -68,7 +69,7 @@ export function keyJudgeOf(
 ): (uses: readonly KeyUse[]) => NonNullable<RequestEffect['idempotencyKey']> {
   const ids = runs.map(({ run }) => run.id);
   const first = runs[0] === undefined ? '' : keySourceOf(runs[0].run);
-  /** The values that every retry has again. */
+  /** The values that are the same in every retry. */
   const lasting = new Set([
     ...runs.flatMap(({ run }) => scalarsOf(jsonOrNothing(run.arguments))),
     ...resultsOf(callsOf(runs, true)),
@@ -81,7 +82,10 @@ export function keyJudgeOf(
     (value) => value.length >= RESULT_LENGTH_MIN && !lasting.has(value),
   );
   const code = JSON.stringify(runs.at(-1)?.program ?? {});
-  /** Times have digits, and random letters are not in the code. A lone digit numbers a call's requests. */
+  /**
+   * Whether a word of a key is the same in a retry. Timestamps contain digits, and random letters do not
+   * appear in the code. A single digit just numbers a call's requests.
+   */
   const isFixed = (word: string): boolean =>
     lasting.has(word) || (/\p{N}/u.test(word) ? word.length === 1 : code.includes(word));
 
@@ -106,7 +110,7 @@ export function keyJudgeOf(
       withoutCallKey(key.slice(0, key.length - suffix.length), first),
     );
     if ([...ids, ...fleeting].some((value) => own.includes(value))) return false;
-    // That all tries had the same key proves nothing: it may be a hash of the run's id.
+    // The same key in all tries proves nothing, because it may be a hash of the run's id.
     const rest = telling.reduce((text, value) => text.replaceAll(value, ' '), own);
     return (rest.match(WORD) ?? []).every(isFixed);
   }

@@ -17,7 +17,7 @@ interface Sent extends KeyUse {
 
 const nameOf = ({ node, method, url }: Fetch): string => JSON.stringify([node, method, url]);
 
-/** Each request of the run once, however many attempts have received its response. */
+/** The run's requests, each listed once even if several attempts received its response. */
 function sentBy(traced: TracedRun): Sent[] {
   const { run, events } = traced;
   const segments = committedSegmentsOf(traced);
@@ -36,7 +36,8 @@ function sentBy(traced: TracedRun): Sent[] {
     const isOfEarlier = replayed || event.error === 'interrupted';
     if (isOfEarlier && numbers.has(number)) continue;
     numbers.add(number);
-    // An earlier attempt has sent it, and has told of it only if it gave it up.
+    // An earlier attempt sent this request. If that attempt gave up on it, it logged an event too, so drop
+    // that.
     const givenUp = isOfEarlier
       ? sent.findIndex(
           ({ event: earlier }) =>
@@ -79,7 +80,7 @@ function interruptedCallsOf(traced: TracedRun): RecordOf<'function.started'>[] {
   );
 }
 
-/** Why the run may have sent requests that its events do not tell. */
+/** Why the run may have sent requests that are missing from its events. */
 export function whyRequestsUnknown(traced: TracedRun): string | undefined {
   const { events, missing } = traced;
   if (missing !== undefined) return missing;
@@ -96,7 +97,7 @@ export function whyRequestsUnknown(traced: TracedRun): string | undefined {
   const stopped = interrupted.find(isNewest);
   if (stopped !== undefined)
     return `${stopped.node} was stopped while it ran, and may have had a request in flight.`;
-  // The next attempt tells of such a request only if it makes the same one.
+  // The next attempt reports an interrupted request only if it makes the same request again.
   const mark = events
     .filter((event) => event.kind === 'log')
     .find((event) => event.repeatedRequest);
@@ -124,7 +125,9 @@ function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
   return interruptedCallsOf(traced).flatMap(({ node }) => (replayed.has(node) ? [] : [node]));
 }
 
-/** @param dryRuns have sent with the family's keys. Their safe requests are not the family's */
+/**
+ * @param dryRuns the dry runs that sent requests with the family's keys. Their safe requests are not counted
+ */
 export function requestsOf(
   runs: readonly TracedRun[],
   dryRuns: readonly TracedRun[],

@@ -1,5 +1,5 @@
 /**
- * A run with all that its effects are read from.
+ * A run, with all the data from which its effects are computed.
  */
 import type { EventRecord, HeldBefore, InvocationProgram } from '@stormglass/contract';
 import { movedPath, type NodeMoves } from '@stormglass/core';
@@ -14,7 +14,9 @@ export interface TracedRun {
   readonly before: readonly HeldBefore[];
   /** One sentence: why events are missing. */
   readonly missing: string | undefined;
-  /** A server has ended in the middle of one of its attempts, or before its last events were saved. */
+  /**
+   * Whether a server stopped during one of the run's attempts, or before the run's last events were saved.
+   */
   readonly wasCutOff: boolean;
   /** The functions whose code cannot send a request. */
   readonly silentFunctions: ReadonlySet<string>;
@@ -27,7 +29,10 @@ export interface Family {
   readonly runs: readonly TracedRun[];
   readonly lacksEarlier: boolean;
   readonly lacksLater: boolean;
-  /** The dry runs that were told to send a request with its keys. Their events have the family's paths. */
+  /**
+   * The dry runs that may have sent a request with the family's keys. Their events use the family's node
+   * paths.
+   */
   readonly dryRuns: readonly TracedRun[];
   readonly lacksDryRun: boolean;
 }
@@ -39,7 +44,10 @@ interface OfAttempt {
 
 export const attemptOf = ({ segment = 1, attempt }: OfAttempt): string => `${segment}.${attempt}`;
 
-/** Whether only a controller has told a failure, after a crash that may have taken the events of requests. */
+/**
+ * Whether the run's failure was reported only by a controller, after a crash that may have lost the events of
+ * its requests.
+ */
 export function mayLackLastEvents(events: readonly EventRecord[]): boolean {
   const ends = events.filter((event) => event.kind === 'invocation.finished');
   // Up to 1.2.0 such an event lacked `heardFrom`, whether or not the run had sent anything.
@@ -48,7 +56,7 @@ export function mayLackLastEvents(events: readonly EventRecord[]): boolean {
   return ends.length > 0 && ends.every(saysSo);
 }
 
-/** After a restart of the server a segment counts its attempts from 1 again. These keep counting. */
+/** Renumbers attempts so that they keep increasing. After a server restart, a segment counts from 1 again. */
 export function withCountedAttempts(events: readonly EventRecord[]) {
   const bySegment = new Map<number, { readonly newest: number; readonly offset: number }>();
   const counted = events.map((event) => {
@@ -66,7 +74,7 @@ export function withCountedAttempts(events: readonly EventRecord[]) {
   return { events: counted, wasCutOff: hasRestarted || mayLackLastEvents(events) };
 }
 
-/** The events of a dry run whose nodes stand for others, under the paths of those. */
+/** Rewrites a dry run's events to use the paths of the nodes that its own nodes stand in for. */
 export const withMovedNodes = (events: readonly EventRecord[], moves: NodeMoves): EventRecord[] =>
   events.map((event) =>
     'node' in event && event.node !== undefined
@@ -91,7 +99,7 @@ export function lacksCheckpoint(
   );
 }
 
-/** Tells whether an event is of the newest attempt of its segment. */
+/** Returns a predicate for whether an event belongs to the newest attempt of its segment. */
 export function newestAttemptsOf({ events }: TracedRun): (event: OfAttempt) => boolean {
   const attempts = new Map<number, number>();
   for (const event of events)
@@ -108,14 +116,14 @@ export function committedSegmentsOf({ run, events }: TracedRun): number {
   let committed = 0;
   for (const event of events) {
     if (event.kind === 'invocation.suspended') committed = Math.max(committed, event.segment ?? 1);
-    // A segment begins only after the checkpoint of the one before.
+    // A segment starts only after the previous segment's checkpoint.
     if (event.kind === 'invocation.started')
       committed = Math.max(committed, (event.segment ?? 1) - 1);
   }
   return committed;
 }
 
-/** `undefined` for a string that was cut. */
+/** Parses JSON. Returns `undefined` for a truncated string. */
 export function jsonOrNothing(text: string | undefined): unknown {
   try {
     return JSON.parse(text ?? '');

@@ -1,5 +1,5 @@
 /**
- * Sorts the writes of one run into committed and dropped ones. The merges of storage say what is committed.
+ * Sorts the writes of one run into committed and dropped. Storage's merge events show which were committed.
  */
 import {
   coversVersion,
@@ -29,7 +29,7 @@ const isSame = (a: VersionVector, b: VersionVector): boolean =>
 const stateOf = ({ siblings, preview }: ReadRecord | Merge): Preview =>
   siblings === 0 ? null : preview;
 
-/** The preview of a merge is the writer's share, which is no value that the key would have had. */
+/** The value that a write sets. Unknown for a merge, whose preview shows only the writer's contribution. */
 function writtenBy({ operation, preview }: WriteRecord): Preview {
   if (operation === 'delete') return null;
   return operation === 'put' ? preview : undefined;
@@ -57,7 +57,7 @@ function replacedValuesOf({ events, others, before }: TracedRun): (merge: Merge)
 export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped: WriteEffect[] } {
   const { run, events, timeOf } = traced;
   const { id: invocation, isDryRun = false } = run;
-  // The writes of a run that is rolled back are listed as those of a failed one.
+  // List the writes of a rolled-back run as if the run had failed.
   const undone = droppedWritesOf(events.filter((event) => !isDrop(event)));
   const isUncommitted = isDryRun || hasRunFailed(run) || events.some(isDrop);
   const writes = events.filter((event) => event.kind === 'cache.write');
@@ -123,7 +123,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
     if (certain !== undefined && !mergesByKey.has(certain.key))
       committed.push({ ...effectOf(certain), before: undefined });
     const discarded = isUncommitted ? unmerged.filter(({ segment = 1 }) => segment > segments) : [];
-    // The write of a failed try is no news once a later try of its call has made it again.
+    // Omit the write of a failed try if a later try of the same call wrote the key again.
     const lastTries = new Map(current.map((write) => [write.node, write]));
     const last = discarded.at(-1) ?? [...lastTries.values()].findLast((one) => undone.has(one));
     if (last === undefined) continue;

@@ -37,8 +37,8 @@ function isStillToCome({ incarnation, mark }: ReceivedMark, sender: Cursor | und
 }
 
 /**
- * Each machine's items keep their order, and stop at a received mark until the sender's have passed it.
- * Marks that were sent in none of these batches are not waited for.
+ * Keeps each machine's items in order. A machine's items pause at a received mark until the sender's items
+ * have passed that mark. A mark that none of these batches sent is not waited for.
  */
 export function inCausalOrder(batches: readonly ReadBatch[]): LogEntry[] {
   const byMachine = Map.groupBy(batches, ({ machine }) => machine);
@@ -57,7 +57,8 @@ export function inCausalOrder(batches: readonly ReadBatch[]): LogEntry[] {
     const left = [...cursors.values()].filter(({ items, nextItem }) => nextItem < items.length);
     const [first] = left;
     if (first === undefined) return entries;
-    // Marks cannot wait for each other in a circle. If damaged ones do, no event is lost.
+    // Valid marks cannot wait for each other in a cycle. If damaged marks do, skip one so that no event is
+    // lost.
     if (!left.map(advance).includes(true)) first.nextItem += 1;
   }
 }

@@ -1,22 +1,28 @@
 /**
- * The end of a log from its first unread closed group on. Groups that the log would have evicted by now are
- * dropped unopened. Only their totals remain, and the means to tell which runs are in progress.
+ * The tail of a log, starting at its first unread closed (compressed) group. Groups that the log would have
+ * evicted by now are dropped without being decompressed. Only their totals remain, and enough to find the
+ * runs that are still in progress.
  */
 import { entriesOf, INVOCATIONS_IN_VIEW_MAX, type LogEntry } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { ClosedEvents } from '../protocol/closed-batches.ts';
 import { AccessTotals, type ClosedGroup, type Outline, outlineOf } from './closed-group.ts';
 
-/** Bounds the time of opening, where each batch has only a few events. */
+/** Limits how long opening the backlog takes when each batch has only a few events. */
 const BATCHES_MAX = 2_048;
-/** More than all machines run at a time. The oldest are then of runs whose end was lost. */
+/**
+ * More runs than all machines execute at a time, so beyond this the oldest are runs whose end event was lost.
+ */
 const BEGUN_MAX = 20_000;
-/** Characters of the dropped groups that are kept for such runs. Compressed, they take about a tenth. */
+/**
+ * The total characters of dropped groups that are kept for runs in progress. Compressed, they take about a
+ * tenth.
+ */
 const BEGUN_LENGTH_MAX = 256 * 1024 * 1024;
 
 interface Group extends Omit<ClosedGroup, 'batches'> {
   readonly batches: readonly { readonly closed: Outline }[];
-  /** Set for an event that came open, which has no batch. */
+  /** Set for an event that arrived uncompressed, and so has no batch. */
   readonly entry?: LogEntry;
 }
 
@@ -28,11 +34,13 @@ interface Placed {
   runs: number;
 }
 
-/** Events that have passed the log unread. */
+/** Events that were evicted without ever being read. */
 export interface Skipped extends Pick<ClosedEvents, 'reads' | 'merges'> {
-  /** The number of the last one. */
+  /** The sequence number of the last skipped event. */
   readonly last: number;
-  /** Among them, the starts of runs that continue and the ends of those that the log knew, in order. */
+  /**
+   * The skipped start events of runs still in progress, and end events of runs that the log knew, in order.
+   */
   readonly outline: readonly (readonly [seq: number, entry: LogEntry])[];
 }
 
@@ -42,13 +50,13 @@ const isOutline = ({ kind }: LogEntry): boolean =>
 export class ClosedBacklog {
   readonly #limits: { readonly count: number; readonly length: number };
   readonly #isRunning: (invocation: InvocationId) => boolean;
-  /** By their order of arrival. Not an array, since `shift` would copy one this long for each event. */
+  /** Keyed by arrival order. With an array this long, `shift` would copy it for each event. */
   readonly #kept = new Map<number, Placed>();
   #oldest = 0;
   readonly #size = { count: 0, length: 0, batches: 0 };
   readonly #totals = new AccessTotals();
   /**
-   * The dropped groups with the start of a run that continues, and with the end of one that the log knows.
+   * The dropped groups that contain the start of an unfinished run, or the end of a run that the log knows.
    */
   readonly #begun = new Map<InvocationId, Placed>();
   readonly #ended = new Map<InvocationId, Placed>();
@@ -75,7 +83,10 @@ export class ClosedBacklog {
     return Array.from(this.#kept.values(), ({ group }) => group);
   }
 
-  /** An event that comes open waits too, since it would cost the opening of all before it. */
+  /**
+   * Queues an uncompressed event too, because appending it to the ring would require opening all earlier
+   * groups.
+   */
   addEntry(entry: LogEntry): void {
     const { count, length } = entry;
     this.add({ count, length, batches: [], entry, open: () => [entry] });

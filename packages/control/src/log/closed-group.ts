@@ -1,5 +1,6 @@
 /**
- * Closes a machine's batch of events, and opens a group of closed batches when somebody reads it.
+ * Closes (compresses and indexes) a machine's batch of events, and opens a group of closed batches when
+ * somebody reads it.
  */
 import { type LogEntry, readCountsOf, type ReadOutcome } from '@stormglass/contract';
 import type { InvocationId, MachineId, StorageId } from '@stormglass/core';
@@ -21,13 +22,13 @@ export interface ClosedBatch {
   readonly closed: ClosedEvents;
 }
 
-/** Batches whose events have all their causes among them, or earlier in the log. */
+/** A set of batches in which every event's causes are either in the set or earlier in the log. */
 export interface ClosedGroup {
   readonly batches: readonly ClosedBatch[];
   /** The number of events, and their characters. */
   readonly count: number;
   readonly length: number;
-  /** Costs time for each event. */
+  /** Decodes the events, which takes time proportional to their number. */
   readonly open: () => readonly LogEntry[];
 }
 
@@ -55,7 +56,7 @@ function isFirstStart(entry: LogEntry): boolean {
 }
 
 function crossingRunsOf(entries: readonly LogEntry[]): Pick<ClosedEvents, 'begun' | 'ended'> {
-  /** Run → whether this batch has its very beginning. */
+  /** For each run, whether this batch contains the start of its first attempt. */
   const begun = new Map<InvocationId, boolean>();
   const ended: InvocationId[] = [];
   for (const entry of entries) {
@@ -102,7 +103,7 @@ export class AccessTotals {
   }
 }
 
-/** All that an image needs of events that it skips. */
+/** The data that an image needs about events that it skips. */
 export type Outline = Pick<ClosedEvents, 'reads' | 'merges' | 'begun' | 'ended'>;
 
 export function outlineOf(entries: readonly LogEntry[]): Outline {

@@ -1,8 +1,8 @@
 /**
- * A ring of the newest events, addressed by sequence number. Each reader has its own cursor, so a slow
- * reader costs the log nothing, and events are parsed only on demand. The events of a run line have a number
- * each, and share its text. Closed groups get their numbers immediately, and enter the ring when the log is
- * next read.
+ * A ring buffer of the newest events, addressed by sequence number. Each reader has its own cursor, so a slow
+ * reader costs the log nothing, and events are parsed only on demand. Each event of a run line has its own
+ * number, but they share the line's text. Closed groups get their numbers immediately, and enter the ring
+ * when the log is next read.
  */
 import {
   type CountedRead,
@@ -80,7 +80,7 @@ export class EventLog {
   readonly #bytes: TextRing;
   /** The number of the entry's text in `#bytes`. */
   readonly #textNumbers: Float64Array;
-  /** The time of the entry. A run line has those of its events in its text. */
+  /** The time of the entry. A run line stores the times of its events in its text. */
   readonly #at: Float64Array;
   /** 1 for the events of a run line. */
   readonly #inRunLine: Uint8Array;
@@ -89,7 +89,9 @@ export class EventLog {
   readonly #reads: Uint8Array;
   /** Index into `#placeNames`: the emitting worker, or the storage node of a merge. */
   readonly #places: Uint16Array;
-  /** The length of an entry counts for its last event, with which the text leaves. */
+  /**
+   * An entry's length is stored with its last event, because the text is freed when that event is evicted.
+   */
   readonly #lengths: Uint32Array;
   /** How many events of the same entry follow. */
   readonly #following: Uint32Array;
@@ -145,14 +147,15 @@ export class EventLog {
   }
 
   readonly append = (entry: LogEntry): void => {
-    // The follower needs each change of the cluster, and the totals up to it.
+    // Open the backlog first, because the follower needs every cluster change and the totals up to that
+    // point.
     if (entry.kind === 'cluster.changed') this.open();
     if (this.#backlog === undefined) this.#push(entry);
     else this.#backlog.addEntry(entry);
     for (const listener of this.#listeners) listener(entry);
   };
 
-  /** Costs nothing for each event. */
+  /** Appends a group without opening it, so the cost does not depend on its number of events. */
   appendClosed(group: ClosedGroup): void {
     this.#backlog ??= new ClosedBacklog(
       this.#newest,
@@ -163,7 +166,7 @@ export class EventLog {
     for (const listener of this.#closedListeners) listener(group);
   }
 
-  /** Brings the closed groups into the ring. Every read does so first, except that of `runs`. */
+  /** Moves the closed groups into the ring. Every read calls this first, except reads of `runs`. */
   open(): void {
     const backlog = this.#backlog;
     if (backlog === undefined) return;
@@ -264,7 +267,7 @@ export class EventLog {
     return seq >= this.#oldest && seq <= this.#newest;
   }
 
-  /** Scans the ring: few traces are read from here, and an index would cost every event. */
+  /** Scans the ring. Traces are rarely read from here, and an index would add a cost to every event. */
   #seqsOf(invocation: InvocationId): readonly number[] {
     this.open();
     const seqs: number[] = [];

@@ -9,7 +9,7 @@ import type { EventLog } from './event-log.ts';
 
 interface Mask {
   readonly inEvent: (entry: LogEntry) => LogEntry;
-  /** Whether it knows all that it has to hide. */
+  /** Whether the mask knows all the secrets that it must hide. */
   readonly isReady: boolean;
 }
 
@@ -40,13 +40,19 @@ export class EventRouter {
     return this.#masks.get(MAIN_SPACE)?.isReady === true;
   }
 
-  /** Has a closed group opened if `isWatching` says so, until the returned function is called. */
+  /**
+   * Forces closed groups to be opened whenever `isWatching` returns true, until the returned function is
+   * called.
+   */
   readonly watch = (isWatching: (group: ClosedGroup) => boolean): (() => void) => {
     this.#watchers.add(isWatching);
     return () => this.#watchers.delete(isWatching);
   };
 
-  /** Appends events of `main` unread, past masks and listeners. Returns false if somebody watches. */
+  /**
+   * Appends a group to the log of `main` unopened, bypassing masks and listeners. Returns false if it is
+   * watched.
+   */
   readonly appendClosed = (group: ClosedGroup): boolean => {
     if (this.#watchers.values().some((isWatching) => isWatching(group))) return false;
     this.#main?.appendClosed(group);
@@ -75,7 +81,7 @@ export class EventRouter {
   }
 
   /**
-   * Calls `listener` once for each event of any space, but for those of closed groups; see {@link watch}.
+   * Calls `listener` once for each event of any space, except events in closed groups; see {@link watch}.
    * Returns a function that removes the listener.
    */
   readonly onAppend = (listener: (entry: LogEntry) => void): (() => void) => {

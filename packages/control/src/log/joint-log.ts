@@ -27,7 +27,7 @@ const WAIT_MS_MAX = 2_000;
 /** A mark divided by this is its round. */
 const MARKS_PER_ROUND = 2 ** 16;
 
-/** The place where the events of this machine's processes meet. */
+/** Collects the events of all of this machine's processes. */
 interface Hub {
   /** Runs `step` at this point of the machine's events. */
   readonly inEventOrder: (step: () => void) => void;
@@ -53,14 +53,14 @@ export interface JointLogOptions {
   readonly ports: Pick<ControlPorts, 'timers' | 'turns'>;
   /** Microseconds since the cluster started. */
   readonly nowUs: () => number;
-  /** Receives the number of runs whose traces were left out, because the log was too far behind. */
+  /** Receives the number of runs whose traces were dropped because the log was too far behind. */
   readonly onSkipped: (runs: number) => void;
 }
 
-/** Where the controller puts what all machines feed it. */
+/** The destination, on the controller, of the events from all machines. */
 export interface JointOutput {
   readonly onEvent: (entry: LogEntry) => void;
-  /** Returns false if somebody needs the single events, which then go to `onEvent`. */
+  /** Returns false if somebody needs the individual events, which then go to `onEvent`. */
   readonly onClosed: (group: ClosedGroup) => boolean;
   readonly onReplaced: (key: Key, before: Capsule) => void;
 }
@@ -81,7 +81,7 @@ export class JointLog {
   #collecting: Collecting | undefined;
   #closesBatches = false;
   #round = 0;
-  /** Rounds whose end waits for its place among the events. */
+  /** The number of rounds whose end is still queued behind earlier events. */
   #endingRounds = 0;
 
   constructor(options: JointLogOptions) {
@@ -140,7 +140,7 @@ export class JointLog {
     this.#feedController();
   }
 
-  /** Begins to merge, on the controller. Until then the machines keep their events. */
+  /** Starts merging the feeds. Call on the controller. Until then, the machines buffer their events. */
   collect(output: JointOutput): void {
     const { links, calls, ports, nowUs, packer } = this.#options;
     const term = new AbortController();
@@ -165,7 +165,7 @@ export class JointLog {
       OFFER_CLOSED,
       ({ number, closed, replaced }, from) => {
         for (const [key, before] of replaced) output.onReplaced(key, before);
-        // A view would keep all that the link has read with it.
+        // Copy the bytes, because a view would keep the link's whole read buffer alive.
         const [bytes, terms] = [new Uint8Array(closed.bytes), new Uint8Array(closed.terms)];
         return merge.offer(from, number, () => ({ ...closed, bytes, terms }));
       },
@@ -190,14 +190,14 @@ export class JointLog {
     await within(ports.timers, WAIT_MS_MAX, Promise.all(flushes));
   };
 
-  /** Logs what has happened so far. The machines keep all later events for the next controller. */
+  /** Logs all events so far, then stops. The machines buffer later events for the next controller. */
   async stopCollecting(): Promise<void> {
     await this.whenLogged();
     this.#collecting?.term.abort();
     this.#collecting = undefined;
   }
 
-  /** Gives the controller this machine's last events, within two seconds. */
+  /** Sends this machine's last events to the controller, waiting at most two seconds. */
   async close(): Promise<void> {
     await this.stopCollecting();
     if (this.#controller !== undefined && this.#controller !== this.#options.links.self.id)
@@ -212,8 +212,8 @@ export class JointLog {
   }
 
   /**
-   * A machine ends its round before it receives a mark of a later one. So no batch has a cause in a later
-   * round, and the controller never waits for more than one round to have a whole group.
+   * Ends the current round. A machine does this before it logs a mark received from a later round. So no
+   * batch depends on a later round, and the controller waits at most one round for a complete group.
    */
   #enterRound(round: number): void {
     if (round <= this.#round) return;

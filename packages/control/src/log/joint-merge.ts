@@ -1,6 +1,7 @@
 /**
- * Merges the feeds of all machines, on the controller. It logs a batch together with those that have sent its
- * received marks, and so needs only their heads. The order within such a group is made when it is opened.
+ * Merges the feeds of all machines on the controller. A batch is logged in one group with the batches that
+ * sent the marks it received, so the merge reads only batch headers. The events within a group are ordered
+ * when the group is opened.
  */
 import { logEntry, type LogEntry } from '@stormglass/contract';
 import type { ControlPorts } from '../ports/ports.ts';
@@ -13,18 +14,20 @@ import { inCausalOrder } from './causal-order.ts';
 import { type ClosedGroup, type EventPacker, groupOf, lastMarksOf } from './closed-group.ts';
 import { MachineWorkers } from './machine-workers.ts';
 
-/** The events that are logged before other work has its turn. */
+/** How many events are logged before yielding to other work. */
 const EVENTS_PER_STEP = 100;
-/** How long the marks of a machine that sends nothing are waited for. */
+/** How long to wait for the marks of a machine that sends nothing. */
 const SILENCE_MS = 2_000;
-/** The silence is counted in ticks, so that a controller that was busy blames nobody. */
+/**
+ * Silence is counted in timer ticks, so that a busy controller does not mistake its own delay for silence.
+ */
 const SILENT_TICKS = 8;
 
-/** At the scope's end the batches that are partly logged are finished, and the others left to the next. */
+/** When the scope ends, partly logged batches are finished, and the rest are left for the next controller. */
 export interface JointMergeOptions extends Scope {
   readonly turns: Pick<ControlPorts['turns'], 'add'>;
   readonly admit: (entry: LogEntry) => void;
-  /** Returns false if somebody needs the single events, which then go to `admit`. */
+  /** Returns false if somebody needs the individual events, which then go to `admit`. */
   readonly admitClosed: (group: ClosedGroup) => boolean;
   readonly decompress: EventPacker['decompress'];
   /** Microseconds since the cluster started. */
@@ -37,7 +40,7 @@ interface Queued extends Pick<ClosedEvents, 'sent' | 'received'> {
   readonly machine: MachineId;
   readonly incarnation: number;
   readonly content: BatchContent;
-  /** It is a later piece of an open batch. */
+  /** Whether this is a piece of an open batch other than the first. */
   readonly isRest: boolean;
   /** Set on the last piece. */
   readonly done: ((isLogged: boolean) => void) | undefined;
@@ -45,7 +48,7 @@ interface Queued extends Pick<ClosedEvents, 'sent' | 'received'> {
 
 const isClosed = (content: BatchContent): content is ClosedEvents => 'bytes' in content;
 
-/** Pieces of an open batch that receive marks only at their beginning, so that each is a group by itself. */
+/** Splits an open batch before each received mark, so that each piece can be logged as its own group. */
 function piecesOf(items: readonly LogItem[]): readonly (readonly LogItem[])[] {
   const starts = items.flatMap((item, at) =>
     at === 0 || (!isEntry(item) && item.type === 'received') ? at : [],
@@ -53,19 +56,22 @@ function piecesOf(items: readonly LogItem[]): readonly (readonly LogItem[])[] {
   return items.length === 0 ? [[]] : starts.map((start, at) => items.slice(start, starts[at + 1]));
 }
 
-/** The feeds of all machines that have had one id, one after the other. */
+/** The feed of one machine id, across its successive incarnations. */
 class Feed {
   readonly queue: Queued[] = [];
   readonly workers = new MachineWorkers();
-  /** The incarnation that has opened and not ended, and the number of its last batch. */
+  /** The incarnation whose feed is currently open, and the number of its last batch. */
   open: { readonly incarnation: number; lastBatch: number } | undefined;
   passed = { incarnation: 0, mark: 0 };
-  /** The feed whose mark this one has stopped at. */
+  /** The feed whose mark this feed is waiting for. */
   awaited: Feed | undefined;
-  /** Ticks at which others waited for this feed, since it last moved. */
+  /** For how many ticks other feeds have waited for this feed since it last advanced. */
   silentTicks = 0;
 
-  /** A feed that waits itself will continue when the one that it waits for is given up. */
+  /**
+   * A feed that is itself waiting gets twice as long, because it continues once the merge gives up on its
+   * sender.
+   */
   get isSilent(): boolean {
     return this.silentTicks >= (this.queue.length === 0 ? SILENT_TICKS : 2 * SILENT_TICKS);
   }
@@ -103,14 +109,14 @@ export class JointMerge {
     this.#wake();
   }
 
-  /** Nobody waits for this machine's marks until it sends again. */
+  /** Stops waiting for this machine's marks until it sends again. */
   onUnreachable(machine: MachineId): void {
     const feed = this.#feedOf(machine);
     feed.silentTicks = Math.max(feed.silentTicks, SILENT_TICKS);
     this.#wake();
   }
 
-  /** Returns false if the machine is not a member. The summary counts only the first time. */
+  /** Opens a machine's feed. Returns false if it is not a member. Only the first call's summary is logged. */
   open(machine: MachineId, summary: readonly LogItem[]): boolean {
     const member = this.#members.find(({ id }) => id === machine);
     if (member === undefined || this.#options.signal.aborted) return false;
@@ -122,7 +128,7 @@ export class JointMerge {
     return true;
   }
 
-  /** Resolves with whether the batch is in the log. A batch that comes again is logged once. */
+  /** Resolves with whether the batch is in the log. A duplicate batch is logged only once. */
   offer(machine: MachineId, number: number, read: () => BatchContent): Promise<boolean> {
     const { open } = this.#feedOf(machine);
     if (open === undefined || this.#options.signal.aborted) return Promise.resolve(false);
@@ -217,8 +223,8 @@ export class JointMerge {
   }
 
   /**
-   * The smallest group with the feed's first batch, as the number of batches that it takes from each feed;
-   * `undefined` while one of them has not come.
+   * The smallest group that contains the feed's first batch, as a count of batches from each feed;
+   * `undefined` if one of those batches has not arrived yet.
    */
   #groupFrom(start: Feed): ReadonlyMap<Feed, number> | undefined {
     start.awaited = undefined;
@@ -242,7 +248,10 @@ export class JointMerge {
     return counts;
   }
 
-  /** How many of the sender's batches go before the mark's receiver; `undefined` if more have to come. */
+  /**
+   * How many of the sender's batches must be logged before the mark's receiver; `undefined` if more must
+   * arrive.
+   */
   #batchesUpTo(
     { passed, queue, isSilent }: Feed,
     { machine, incarnation, mark }: Queued['received'][number],

@@ -1,6 +1,6 @@
 /**
- * One machine's events on their way into the joint log. A batch is kept until a controller has logged
- * it, so the next controller gets what the last one has missed. Nothing ever waits for room here.
+ * Buffers one machine's events and sends them to the joint log. A batch is kept until a controller has logged
+ * it, so a new controller receives whatever the previous one missed. Adding an event never blocks.
  */
 import type { LogEntry } from '@stormglass/contract';
 import { repeat, type Scope } from '../service/repeat.ts';
@@ -10,9 +10,9 @@ import { isEntry, type LogItem } from '../protocol/log-items.ts';
 import { MachineWorkers } from './machine-workers.ts';
 
 const MEGABYTE = 1024 * 1024;
-/** Items wait this long for others to share their round. */
+/** How long items wait to be batched with others in the same round. */
 const ROUND_MS = 20;
-/** The end of a round waits for earlier events, which a worker that computes can hold back. */
+/** How long to wait for a round's end. It queues behind earlier events, which a busy worker can delay. */
 const OVERDUE_MS = 20;
 /** Lengths are in characters. */
 const BATCH_LENGTH_MAX = 256 * 1024;
@@ -20,7 +20,7 @@ const IN_FLIGHT_LENGTH_MAX = 2 * MEGABYTE;
 const MARK_LENGTH = 32;
 /** Above this backlog traces are thinned, until it has halved. */
 const THIN_LENGTH = 8 * MEGABYTE;
-/** New runs are left out at this multiple of that backlog, and nearly all events at the next. */
+/** Multiples of `THIN_LENGTH`: at the first, new runs are dropped; at the second, nearly all events are. */
 const [SKIP_RUNS_FACTOR, FULL_FACTOR] = [4, 6];
 
 export interface LogBatch {
@@ -28,13 +28,13 @@ export interface LogBatch {
   readonly number: number;
   readonly items: LogItem[];
   readonly replaced: ReplacedValue[];
-  /** The controller has to read an item. */
+  /** Whether the batch must be sent uncompressed, because the controller has to read one of its items. */
   mustBeOpen: boolean;
 }
 
-/** One controller. Its promises never reject; `false` means that the feed has to open again. */
+/** The connection to one controller. Its promises never reject; `false` means that the feed must reopen. */
 export interface FeedTarget {
-  /** `summary` stands for the batches that were logged before: the live workers, and the last mark. */
+  /** `summary` replaces the batches that were already logged. It has the live workers and the last mark. */
   readonly open: (summary: readonly LogItem[]) => Promise<boolean>;
   /** Resolves when the batch is in the log. */
   readonly offer: (batch: LogBatch) => Promise<boolean>;
@@ -81,10 +81,10 @@ export class LogFeed {
   readonly #loggedWorkers = new MachineWorkers();
   #loggedMark = 0;
   #attempt: Attempt | undefined;
-  /** Aborts when the feed turns to another controller. */
+  /** Aborts when the feed switches to another controller. */
   #feeding: AbortController | undefined;
   #round = 0;
-  /** Set from the first item of a round. */
+  /** Started by the first item of a round. */
   #cancelTimer: Cancel | undefined;
 
   constructor(options: LogFeedOptions) {
@@ -92,7 +92,7 @@ export class LogFeed {
     this.#thinLength = options.thinLength ?? THIN_LENGTH;
   }
 
-  /** Turns to another controller, or to none. */
+  /** Switches to another controller, or to none. */
   feed(target: FeedTarget | undefined): void {
     this.#feeding?.abort();
     this.#attempt?.end(undefined);
@@ -111,7 +111,8 @@ export class LogFeed {
       batch.mustBeOpen ||= mustBeOpen;
     } else if (!this.#isFull) this.#batchFor(MARK_LENGTH).items.push(item);
     else if (item.type === 'sent') {
-      // Others wait for this mark, but it also stands for the ones before it.
+      // Other feeds wait for this mark, so keep it. It implies all earlier marks, so it can replace the last
+      // one.
       const items = this.#filling?.items ?? [];
       const last = items.at(-1);
       if (last !== undefined && !isEntry(last) && last.type === 'sent')
@@ -147,7 +148,10 @@ export class LogFeed {
     return this.#length >= FULL_FACTOR * this.#thinLength;
   }
 
-  /** A run is left out whole, and one whose start is in the log keeps its end: no image shows it for ever. */
+  /**
+   * Whether to keep the event. Runs are dropped as a whole. If a run's start was logged, its end is kept too,
+   * or images would show the run as running forever.
+   */
   #takes(entry: LogEntry): boolean {
     const { kind, invocation } = entry;
     if (invocation === undefined) return kind === 'cluster.changed' || !this.#isFull;
@@ -232,7 +236,7 @@ export class LogFeed {
     attempt.sent -= 1;
     attempt.sentLength -= batch.length;
     this.#release(batch);
-    // A timer that is set will send the rest, in larger batches.
+    // If a timer is pending, leave the filling batch to it, which gives larger batches.
     this.#send(this.#cancelTimer === undefined);
   }
 

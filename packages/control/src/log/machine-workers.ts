@@ -1,5 +1,5 @@
 /**
- * The workers of one machine that have joined and not ended, as its events tell.
+ * Tracks a machine's live workers from its events.
  */
 import type { LogEntry } from '@stormglass/contract';
 import type { WorkerId } from '@stormglass/core';

@@ -1,6 +1,6 @@
 /**
- * Picks the replaced values that the history keeps: those too long for a preview, up to a fixed size a
- * second, so that the cost does not grow with the load.
+ * Chooses which replaced values the history keeps: those too long for a preview, up to a fixed number of
+ * bytes per second, so that the cost does not grow with the load.
  */
 import { VALUE_PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import { type Capsule, encodedBytes, isDeleted } from '@stormglass/core';

@@ -1,6 +1,6 @@
 /**
- * A summary of each run in the log, made without parsing. Each event refers to its run's summary, so
- * that an eviction looks nothing up.
+ * A summary of each run in the log, built without parsing events. Each event points to its run's summary, so
+ * that an eviction needs no lookup.
  */
 import type { LogEntry } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -11,7 +11,7 @@ export interface RunSummary {
   readonly ordinal: number;
   events: number;
   isFinished: boolean;
-  /** The run's end has left the log. */
+  /** Whether the run's end event has been evicted from the log. */
   isForgotten: boolean;
   /** The image has skipped some events, so its per-node detail is incomplete. */
   hasGaps: boolean;
@@ -21,7 +21,7 @@ export interface RunSummary {
 
 export class RunSummaries {
   readonly #runs = new Map<InvocationId, RunSummary>();
-  /** The run of the previous event, which is mostly that of the next. */
+  /** Caches the previous event's run, because the next event usually belongs to the same run. */
   #last: RunSummary | undefined;
   #started = 0;
 
@@ -30,7 +30,10 @@ export class RunSummaries {
     return this.#started;
   }
 
-  /** Counts the event for its run. `undefined` if the run's start was never logged, or its end has left. */
+  /**
+   * Counts the event for its run. Returns `undefined` if the run's start was never logged or its end was
+   * evicted.
+   */
   count({ kind, invocation, count }: LogEntry): RunSummary | undefined {
     if (invocation === undefined) return undefined;
     const known = this.#last?.invocation === invocation ? this.#last : this.#runs.get(invocation);

@@ -1,6 +1,6 @@
 /**
- * Recent entries that every machine keeps in memory, so that they last for as long as any machine does.
- * Each entry has one author, who sends it to the others. Nothing is saved, so it works without the engine.
+ * Recent entries that every machine keeps in memory, so that they survive as long as any machine does. Each
+ * entry has one author, which sends it to the others. Nothing is saved, so this works without the database.
  */
 import type { Machines } from '../ports/machines.ts';
 import { must } from '@stormglass/core';
@@ -49,7 +49,10 @@ export class SharedLog<T> {
     return members.map(({ id }) => id).filter((id) => id !== this.#machines.self);
   }
 
-  /** Asks all, since some may be as new as this machine. An entry sent meanwhile is the newer one. */
+  /**
+   * Copies from all machines, because some may also have just started. An entry received meanwhile is newer
+   * and wins.
+   */
   async #copy(): Promise<void> {
     const copyFrom = async (id: string): Promise<void> => {
       const all = await this.#machines.calls.call(id, this.#topics.all, null);

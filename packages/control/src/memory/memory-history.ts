@@ -10,7 +10,7 @@ import type { HistoryPort, RunQueries } from '../ports/run-history.ts';
 import type { ClosedRuns } from '../protocol/closed-batches.ts';
 import { parseRuns, RECORD_SEPARATOR, type RunRecord, runText } from '../protocol/run-record.ts';
 
-/** This history has one record for each run that has ended, under this and the run's id. */
+/** Each ended run has one record, whose key is this prefix followed by the run's id. */
 export const HISTORY_PREFIX = 'history/';
 
 const BLOCK_DELAY_MS = 100;
@@ -23,7 +23,7 @@ export interface MemoryHistoryOptions {
   readonly store: Store;
   readonly timers: Timers;
   readonly codec: Codec<string>;
-  /** The store has these runs. */
+  /** Called when these runs have been saved to the store. */
   readonly onRecorded: (ids: readonly InvocationId[]) => void;
 }
 
@@ -35,15 +35,15 @@ export class MemoryHistory implements HistoryPort {
   isRecording = false;
   isFailing = false;
   lastOrdinal = 0;
-  /** The records that were added one by one. */
+  /** How many records were added individually. */
   runsHandled = 0;
-  /** The most saved runs that it shows. It forgets the oldest, as a full history does. */
+  /** The maximum number of saved runs to show. Older runs are forgotten, as in a full history. */
   runsMax = Infinity;
   /** How many of the oldest runs had been forgotten at {@link recallAll}. */
   #recalled = 0;
   readonly #options: MemoryHistoryOptions;
   readonly #runs = new Map<InvocationId, RunRecord>();
-  /** The saved runs → how many were saved before. */
+  /** For each saved run, how many runs were saved before it. */
   readonly #saved = new Map<InvocationId, number>();
   readonly #block: RunRecord[] = [];
   readonly #inTurn = oneAtATime();
@@ -66,7 +66,7 @@ export class MemoryHistory implements HistoryPort {
     this.runsMax = Infinity;
   }
 
-  /** Even if the run was recalled since. */
+  /** Like `hasForgotten`, but also true if the run has since been recalled. */
   hadForgotten(id: InvocationId): boolean {
     return this.hasForgotten(id) || (this.#saved.get(id) ?? Infinity) < this.#recalled;
   }

@@ -1,6 +1,6 @@
 /**
- * The real roles of a single server in one process, with one storage node. Every server in memory is built on
- * these: the users' test kit, the tests of this package, and those of the HTTP server.
+ * The real roles of a single server in one process, with one storage node. Every in-memory server uses them:
+ * the users' test kit, this package's tests, and the HTTP server's tests.
  */
 import { createServerRoles, type Role, type ServerRoles, type Store } from '@stormglass/runtime';
 import { MemoryWorkers, type MemoryWorkersOptions } from './memory-workers.ts';
@@ -32,7 +32,7 @@ export async function startMemoryRoles(options: MemoryRolesOptions): Promise<Mem
     ...options,
     stores: new Map([[STORAGE, nodeStore]]),
     renewWorkers: () => workers.renew(),
-    // Not inside the scheduler's own step.
+    // Defer the kill, so that it does not run inside the scheduler's own step.
     onDrained: (worker) => void Promise.resolve(worker).then(workers.kill),
   });
   const { client, ring, compactor } = roles;

@@ -1,6 +1,6 @@
 /**
- * A single server in the process of a test: the real roles and the real services of `main`, over stores in
- * memory. The test brings the clock, and the host that runs the functions.
+ * A single server inside a test's process: the real roles and the real services of `main`, over in-memory
+ * stores. The test supplies the clock and the host that runs the functions.
  */
 import { logEntry, type RuntimeEvent } from '@stormglass/contract';
 import { MAIN_SPACE } from '@stormglass/core';
@@ -29,7 +29,7 @@ export interface MemoryClock extends Timers {
   readonly nowUs: () => number;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
-  /** Gets every bug. */
+  /** Receives every unexpected error. */
   readonly fail: (error: unknown) => void;
 }
 
@@ -124,7 +124,7 @@ export async function startMemoryCluster(options: MemoryServerOptions): Promise<
   };
 }
 
-/** It holds nothing that would keep the process alive, and so needs no end. */
+/** Starts a server. It holds nothing that keeps the process alive, so it does not need to be stopped. */
 export async function startMemoryServer(options: MemoryServerOptions): Promise<MemoryServer> {
   const { clock, readable, timers } = options;
   const cluster = await startMemoryCluster(options);

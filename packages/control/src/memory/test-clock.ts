@@ -1,12 +1,12 @@
 /**
- * The time of a server in memory. It stands still unless the test waits for something that needs it, and
- * never moves while a function or a mock is at work.
+ * The clock of an in-memory server. It advances only when the test waits for something that needs time to
+ * pass, and never while a function or a mock is running.
  */
 import type { Cancel, Timers } from '@stormglass/runtime';
 
 /**
- * A skip ends this long before the next due time. The services look at the clock at least every ten seconds,
- * and then set their timers exactly.
+ * A skip stops this long before the next due time. The services check the clock at least every ten seconds,
+ * and then set exact timers.
  */
 const LOOK_MS = 11_000;
 
@@ -17,9 +17,11 @@ interface Timer {
 
 interface Waiter {
   readonly isDone: () => boolean;
-  /** The time that it asks for. */
+  /** The time until which it waits. */
   readonly untilUs: number;
-  /** The work that was in progress when it began. That may be a mock, which waits for this waiter. */
+  /**
+   * The holds that existed when the wait began. One of them may be a mock that is waiting for this waiter.
+   */
   readonly earlier: ReadonlySet<object>;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
@@ -83,7 +85,7 @@ export class TestClock implements Timers {
     };
   };
 
-  /** Rejects all that waits, now and later. */
+  /** Rejects all current and future waiters. */
   readonly fail = (error: unknown): void => {
     this.#failure ??= { error };
     for (const { reject } of this.#waiters) reject(this.#failure.error);
@@ -113,7 +115,7 @@ export class TestClock implements Timers {
     this.#isTurning = true;
     try {
       while (this.#waiters.size > 0) {
-        // Every promise that can settle does so before this.
+        // Let all pending promise callbacks run first.
         await new Promise<void>((resolve) => void this.#setImmediate(resolve));
         if (this.#runDue() || this.#releaseWaiters() || (await this.#move())) continue;
         if (this.#waiters.size > 0)
@@ -151,7 +153,10 @@ export class TestClock implements Timers {
     return done.length > 0;
   }
 
-  /** Moves on to the next timer, or further if nothing is due until then. Returns whether it may move. */
+  /**
+   * Advances to the next timer, or further if nothing is due before then. Returns false if the clock cannot
+   * move.
+   */
   async #move(): Promise<boolean> {
     const asking = [...this.#waiters].filter(({ untilUs }) => untilUs > this.#nowUs);
     if (this.#holds.size > 0 && asking.every((waiter) => this.#hasNewWork(waiter))) return false;

@@ -1,6 +1,6 @@
 /**
- * One machine's calls and notices by topic. Bodies are encoded and parsed here and nowhere else, and those
- * of a call to this machine itself not at all.
+ * One machine's calls and notices, by topic. Bodies are encoded and parsed only here. A call to the machine
+ * itself skips encoding.
  */
 import { assert, type MachineId } from '@stormglass/core';
 import type { Codec } from '@stormglass/runtime';
@@ -29,7 +29,7 @@ export class Calls {
   readonly #codecs = new Map<z.ZodType, unknown>();
 
   /**
-   * @param self is asked at each call, since a machine serves topics before it has joined
+   * @param self a function, because a machine serves topics before it has joined
    * @param peers `undefined` for a single server
    */
   constructor(
@@ -43,8 +43,8 @@ export class Calls {
   }
 
   /**
-   * Resolves with `undefined` if the machine cannot be reached, has no handler, fails, or does not answer in
-   * time. It may have acted all the same. Calls and notices to one machine keep their order.
+   * Resolves with `undefined` if the machine is unreachable, has no handler, fails, or times out. The call
+   * may still have taken effect. Calls and notices to the same machine are delivered in order.
    */
   call<Request, Answer>(
     machine: MachineId,
@@ -70,8 +70,8 @@ export class Calls {
   }
 
   /**
-   * Answers the calls and notices of a topic until `signal` aborts, or the returned function is called. The
-   * calls that are in progress when it aborts end as if the link had broken.
+   * Handles the calls and notices of a topic until `signal` aborts or the returned function is called. When
+   * `signal` aborts, calls in progress fail as if the link had broken.
    */
   serve<Request, Answer>(
     topic: Topic<Request, Answer>,
@@ -103,7 +103,7 @@ export class Calls {
     { name }: Topic<Request, Answer>,
     request: Request,
   ): Promise<Answer | undefined> {
-    // As on another machine, the handler does not run inside its caller.
+    // Yield first, so that the handler runs asynchronously, as it would on another machine.
     await Promise.resolve();
     // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- a name belongs to one topic
     const handle = this.#handlers.get(name) as Handler<Request, Answer> | undefined;

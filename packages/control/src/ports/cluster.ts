@@ -6,7 +6,7 @@ import type { Clock, EventSink, ServerRoles, SpaceGateway, Store } from '@stormg
 import type { Machines } from './machines.ts';
 import type { ControlPorts } from './ports.ts';
 
-/** The room and the damage of the stores. */
+/** Manages the free space and the damaged records of the stores. */
 export interface Disk {
   /** Reserves room for a change of several writes, or returns why it cannot. */
   readonly reserve: (bytes: number) => Failure | undefined;
@@ -14,15 +14,15 @@ export interface Disk {
   readonly damaged: () => readonly string[];
   /** Names a damaged record and the remedy, for a refusal. */
   readonly describeDamage: (storeKey: string) => string;
-  /** Has the next start wipe what is left of deleted records. */
+  /** Makes the next start wipe the remains of deleted records. */
   readonly requestPurge: (deletedSpace?: SpaceId) => Promise<void>;
   /** Removes damaged records for good. */
   readonly drop: (storeKeys: ReadonlySet<string>) => Promise<void>;
 }
 
 /**
- * For an engine, which has a backup for damage and refuses each write by itself, and for stores in
- * memory.
+ * A `Disk` that does nothing. Used for in-memory stores and for PostgreSQL, which refuses writes by itself
+ * when it is full, and is restored from a backup when it is damaged.
  */
 export const NO_DISK: Disk = {
   reserve: () => undefined,
@@ -35,7 +35,7 @@ export const NO_DISK: Disk = {
 /** Signs the session tokens that clients get, so that none can be forged. */
 interface TokenSigner {
   readonly sign: (token: string, startedAtMs?: number, isReadOnly?: boolean) => string;
-  /** The token inside; for a bad one, a string that the scheduler refuses. */
+  /** Returns the token inside, or a string that the scheduler refuses if the signature is invalid. */
   readonly verify: (signed: string) => string;
   readonly refusalOf: (signed: string) => Failure | undefined;
 }
@@ -44,7 +44,7 @@ export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly ports: ControlPorts;
   /** Only on a single server: by how many milliseconds `ports.nowMs` has run ahead of the events' `at`. */
   readonly driftMs?: (() => number) | undefined;
-  /** The clock for what cannot be undone. Absent in tests, whose clock does not jump. */
+  /** The clock for irreversible actions. Absent in tests, whose clock does not jump. */
   readonly wallClock?: Pick<Clock, 'wallMs' | 'jumpedAheadMs'> | undefined;
   /** The space to which `gateway` and `ownStore` belong. */
   readonly space: SpaceId;
@@ -58,7 +58,7 @@ export interface ControlCluster extends Pick<ServerRoles, 'client'> {
   readonly machines: Machines;
 }
 
-/** `nowMs` without a jump ahead that has not lasted yet. What is removed by its age goes by this time. */
+/** `nowMs`, ignoring a forward clock jump that has not persisted yet. Use it to delete data by age. */
 export const lastingMsOf = (
   { wallClock }: Pick<ControlCluster, 'wallClock'>,
   nowMs: number,

@@ -2,10 +2,16 @@ import type { Result } from '@stormglass/core';
 
 /** The network port of the HTTP endpoints. */
 export interface Endpoints {
-  /** Opens the port on every machine. Call it before saving what needs the port, and save only on success. */
+  /**
+   * Opens the port on every machine. Call it before saving anything that needs the port, and save only on
+   * success.
+   */
   readonly open: () => Promise<Result<undefined>>;
-  /** For a start that finds an endpoint or API key. A port that is taken is logged, and tried again. */
+  /** Call at startup if an endpoint or API key exists. If the port is in use, logs that and retries. */
   readonly reopen: () => Promise<void>;
-  /** Where the space's endpoints are for a caller of whom nothing is known. A server in memory has none. */
+  /**
+   * The URL of the space's endpoints, for a caller about whom nothing is known. Absent on an in-memory
+   * server.
+   */
   readonly urlOf?: (headers: Record<string, never>) => string;
 }

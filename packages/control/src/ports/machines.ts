@@ -18,7 +18,7 @@ export interface EngineStatus {
 export interface Machines {
   readonly self: MachineId;
   readonly incarnation: number;
-  /** This is a single server: it has no engine, so no machine can join it. */
+  /** Whether this is a single server, which has no shared database, so that no machine can join it. */
   readonly isAlone: boolean;
   readonly view: () => ClusterView;
   /** Listens until the returned function is called. */
@@ -27,16 +27,18 @@ export interface Machines {
   readonly controller: () => MachineId | undefined;
   readonly hasLease: () => boolean;
   readonly waits: () => MachineWaits;
-  /** This machine's store in the engine. A single server has none. */
+  /** This machine's store in the database. A single server has none. */
   readonly store?: Pick<Store, 'load'>;
-  /** Whether the functions of this machine's invocation are at work, and it neither waits nor commits. */
+  /**
+   * Whether an invocation on this machine is executing its functions, as opposed to waiting or committing.
+   */
   readonly isRunning: (id: InvocationId) => boolean;
   /** Whether this machine reaches none of the others. */
   readonly isIsolated: () => boolean;
   readonly isLinked: (machine: MachineId) => boolean;
-  /** Whether nothing has come from another machine for half of a lease. */
+  /** Whether nothing has been received from the machine for half a lease. */
   readonly isQuiet: (machine: MachineId) => boolean;
-  /** The bytes that wait on this machine's links to all others. */
+  /** The bytes queued on this machine's links to all other machines. */
   readonly backlogBytes: () => number;
   readonly peers: Peers;
   readonly calls: Calls;
@@ -44,13 +46,13 @@ export interface Machines {
   /** False until this machine has been given its share of the storage nodes, and they all serve. */
   readonly hasShare: () => boolean;
   readonly isStopping: () => boolean;
-  /** Makes this machine stop in order, as SIGTERM does. */
+  /** Stops this machine gracefully, as SIGTERM does. */
   readonly stop: () => void;
-  /** Ends this process with SIGKILL, once the answer to the request has had time to leave. */
+  /** Kills this process with SIGKILL, after allowing time for the response to be sent. */
   readonly kill: () => void;
 }
 
-/** The machine was ended while it joined. Its process has to end, and a new one may well succeed. */
+/** The machine was ended while it was joining. Its process must exit, but a new process may succeed. */
 export class MachineEnded extends Error {
   override readonly name = 'MachineEnded';
 }

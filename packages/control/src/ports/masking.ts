@@ -14,29 +14,31 @@ export interface Unrecorded {
 }
 
 export interface RunMasking {
-  /** Whether the secrets have reached this machine. No run may begin before. */
+  /** Whether the secrets have reached this machine. No run may start until they have. */
   readonly isReady: boolean;
   readonly whenReady: () => Promise<Failure | undefined>;
   /** The values that functions get. `undefined` if there are none. */
   readonly readable: ReadableSecrets | undefined;
-  /** Differs for each state of each space's secrets. `undefined` if there are none. */
+  /** Identifies the current state of this space's secrets. `undefined` if there are none. */
   readonly secretsStamp: string | undefined;
   /** The arguments with placeholders for the values of secrets that functions may not read. */
   readonly withPlaceholders: (args: ArgumentMap) => ArgumentMap;
-  /** Holds from now until a while after `endRun`. */
+  /** Starts hiding the run's `unrecorded` parts, until a while after `endRun`. */
   readonly beginRun: (id: InvocationId, unrecorded: Unrecorded) => void;
   readonly endRun: (id: InvocationId) => void;
   readonly inArguments: (id: InvocationId, args: ArgumentMap) => ArgumentMap;
-  /** Whether `inArguments` leaves out a value as a whole. */
+  /** Whether `inArguments` omits an entire value. */
   readonly dropsArguments: (id: InvocationId, args: ArgumentMap) => boolean;
   /** Whether the run's endpoint keeps arguments and results out of the history. */
   readonly dropsBodies: (id: InvocationId) => boolean;
   readonly inAnswer: (answer: InvocationAnswer) => InvocationAnswer;
   readonly inEvent: (entry: LogEntry) => LogEntry;
   readonly inJson: (id: InvocationId, json: string) => string;
-  /** The text may end in the middle of a value. */
+  /** Masks text that may be truncated in the middle of a secret's value. */
   readonly inText: (id: InvocationId, text: string) => string;
-  /** For text that is saved, and that a function needs whole after a restart. `unseal` undoes it. */
+  /**
+   * Masks text reversibly, for saved text that a function needs intact after a restart. `unseal` restores it.
+   */
   readonly seal: (text: string) => string;
   readonly unseal: (sealed: string) => string;
 }

@@ -6,7 +6,7 @@ import { assert, type MachineId } from '@stormglass/core';
 import type { PeerFrame } from '@stormglass/runtime';
 import { type PeerHandler, PeerUnreachable } from './peers.ts';
 
-/** One link. A reply takes the link of its request, so it never reaches a later incarnation. */
+/** One link. A reply is sent on the same link as its request, so it never reaches a later incarnation. */
 export interface FrameRoute {
   readonly send: (frame: PeerFrame) => void;
 }
@@ -62,7 +62,7 @@ export class PeerCalls {
       if (waiting.route === route) this.#fail(number, reason);
   }
 
-  /** The handler begins before this returns, which keeps the order of the frames. */
+  /** Starts the handler synchronously, so that frames are handled in order. */
   async #answer(
     { number, topic, body }: Extract<PeerFrame, { type: 'request' }>,
     from: MachineId,

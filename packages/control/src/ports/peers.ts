@@ -1,17 +1,19 @@
 /**
- * Calls and notices between the servers of a cluster, beside the roles' messages.
+ * Calls and notices between the servers of a cluster, separate from the roles' messages.
  */
 import type { MachineId } from '@stormglass/core';
 
 /** A body is plain data that MessagePack can carry. Its receiver parses it. */
 export type PeerHandler = (body: unknown, from: MachineId) => unknown;
 
-/** The link was down or broke, or the peer has no handler for the topic. It may have acted all the same. */
+/**
+ * The link was down or broke, or the peer has no handler for the topic. The call may still have taken effect.
+ */
 export class PeerUnreachable extends Error {
   override readonly name = 'PeerUnreachable';
 }
 
-/** A machine may name itself. Calls, notices and messages to one machine keep their order. */
+/** A machine may address itself. Calls, notices and messages to the same machine are delivered in order. */
 export interface Peers {
   /** Resolves with the handler's result, or rejects with {@link PeerUnreachable}. It has no timeout. */
   readonly call: (machine: MachineId, topic: string, body: unknown) => Promise<unknown>;

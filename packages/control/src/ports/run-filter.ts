@@ -20,7 +20,7 @@ export interface TargetFilter {
 
 export type FilterMark = 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request';
 
-/** The boundaries are those of `argument`. */
+/** The inherited `Boundaries` apply to `argument`. */
 export interface RunFilter extends Boundaries {
   /** Only runs with a smaller ordinal. */
   readonly before?: number | undefined;
@@ -28,7 +28,7 @@ export interface RunFilter extends Boundaries {
   readonly name?: string | undefined;
   readonly trigger?: readonly string[] | undefined;
   readonly status?: readonly string[] | undefined;
-  /** With `status`: the runs that were cancelled after they had failed, which their records do not tell. */
+  /** Used with `status`: the runs that were cancelled after they failed, which their records do not show. */
   readonly cancelledRuns?: ReadonlySet<string> | undefined;
   readonly consistency?: readonly string[] | undefined;
   readonly worker?: readonly string[] | undefined;
@@ -38,26 +38,28 @@ export interface RunFilter extends Boundaries {
   readonly to?: number | undefined;
   readonly minMs?: number | undefined;
   readonly maxMs?: number | undefined;
-  /** The least duration without the time in waits. */
+  /** The minimum duration, excluding time spent in waits. */
   readonly minWorkMs?: number | undefined;
   /** Text to look for, as it was typed. */
   readonly argument?: string | undefined;
   readonly result?: string | undefined;
-  /** These two do not look at the signatures of resume links, which the requester must not learn. */
+  /**
+   * Makes `argument` and `result` ignore the signatures of resume links, which the requester must not learn.
+   */
   readonly masksLinks?: boolean | undefined;
   /** `key` or `key@etag`. */
   readonly read?: string | undefined;
   readonly wrote?: string | undefined;
-  /** A node that ran. The next two are about that node, or else about any one. */
+  /** A node that ran. `nodeHad` and `nodeMinMs` apply to this node, or to any node if it is not set. */
   readonly node?: string | undefined;
   readonly nodeHad?: 'error' | 'hit' | 'miss' | 'stale' | undefined;
   readonly nodeMinMs?: number | undefined;
   readonly pinned?: boolean | undefined;
   readonly retried?: boolean | undefined;
-  /** With `retried`: all runs that have a retry, which their records do not tell. */
+  /** Used with `retried`: all runs that have been retried, which their records do not show. */
   readonly retriedRuns?: ReadonlySet<string> | undefined;
   readonly dismissed?: boolean | undefined;
-  /** With `dismissed`, likewise. */
+  /** Used with `dismissed`: all runs that have been dismissed. */
   readonly dismissedRuns?: ReadonlySet<string> | undefined;
   readonly restarted?: boolean | undefined;
   readonly stale?: true | undefined;
@@ -94,11 +96,11 @@ export const isOfPeriod = (
 export const isAboutNodes = ({ node, nodeHad, nodeMinMs }: RunFilter): boolean =>
   (node ?? nodeHad ?? nodeMinMs) !== undefined;
 
-/** Whether the filter asks about what only the events of a run tell. */
+/** Whether the filter needs a run's events, and not only its record. */
 export const needsEvents = (filter: RunFilter): boolean =>
   (filter.read ?? filter.wrote) !== undefined || isAboutNodes(filter) || marksOf(filter).length > 0;
 
-/** The marks that the filter asks for, the one that is cheaper to find first. */
+/** The marks that the filter asks for, cheapest to find first. */
 export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
   (['repeated-request', 'siblings', 'lost-update', 'write-skew', 'stale'] as const).filter(
     (mark) => filter[mark] === true,

@@ -47,7 +47,7 @@ export interface TraceText<Text = string> {
 }
 
 export interface FailedMember extends Member {
-  /** The history forgets the run with this block. */
+  /** The history drops the run when it drops this block. */
   readonly block: number;
 }
 
@@ -64,7 +64,7 @@ export interface RunQueries {
   /** The ids whose runs are recorded. */
   readonly known: (ids: readonly InvocationId[]) => Promise<readonly InvocationId[]>;
   readonly list: (filter: RunFilter, limit: number) => Promise<RunPage>;
-  /** @param others matching runs that count too, and may be recorded as well */
+  /** @param others further matching runs to count, which may also be in the history */
   readonly count: (filter: RunFilter, others: readonly InvocationId[]) => Promise<RunTotal>;
   /** The failed runs of the next blocks after this one. */
   readonly failures: (afterBlock: number) => Promise<FailurePage>;
@@ -79,27 +79,27 @@ export interface RunQueries {
   readonly pin: (id: InvocationId, isPinned: boolean) => Promise<unknown>;
 }
 
-/** The part of the history that running needs. */
+/** The part of the history that is needed to execute runs. */
 export interface RunRecorder {
   readonly isRecording: boolean;
   /** The last block could not be written. */
   readonly isFailing: boolean;
   readonly lastOrdinal: number;
-  /** @returns the run's first block; for a synchronous run of a cluster, that of its period */
+  /** @returns the run's first block; for a synchronous run in a cluster, the first block of its period */
   readonly addStart: (id: InvocationId, ordinal: number) => number;
   /** Notes what `addStart` has returned on an earlier controller, for a synchronous run of a cluster. */
   readonly addEarlierStart: (id: InvocationId, firstBlock: number) => void;
   /** Call before a run with this ordinal is added, if its start was noted without one. */
   readonly addOrdinal: (ordinal: number) => void;
   readonly addRun: (run: RunRecord) => void;
-  /** Compresses and indexes the records of synchronous runs, on the machine that has run them. */
+  /** Compresses and indexes the records of synchronous runs, on the machine that ran them. */
   readonly closeRuns: (runs: readonly RunRecord[]) => ClosedRuns;
   readonly addClosedRuns: (closed: ClosedRuns) => void;
   /** Counts runs whose records another machine has dropped. */
   readonly addLost: (runs: number) => void;
   /** Keeps a request of the run, under its ordinal or its `sendAs`. */
   readonly addRequest: (id: InvocationId, name: string, text: string) => void;
-  /** Keeps what a request of the run got. */
+  /** Keeps the response to a request of the run. */
   readonly addResponse: (id: InvocationId, request: number, text: string) => void;
   /** `undefined` if nothing is recorded. */
   readonly reader: () => Pick<RunQueries, 'known'> | undefined;
@@ -113,6 +113,6 @@ export interface HistoryPort extends RunRecorder {
     run: Pick<RunRecord, 'id' | 'firstBlock'>,
     withKeys: boolean,
   ) => Promise<TraceText<readonly string[]> | undefined>;
-  /** The test that `list` puts a record to, for runs that are not recorded yet. */
+  /** The predicate that `list` applies to records, for use on runs that are not recorded yet. */
   readonly matcherOf: (filter: RunFilter) => (run: RunRecord) => boolean;
 }

@@ -1,5 +1,5 @@
 /**
- * The time and the processor as scaling sees them, so that a test can play hours.
+ * The clock and CPU measurements that scaling uses. They are a port so that a test can simulate hours.
  */
 export interface ScalingClock {
   /** Never goes back. */

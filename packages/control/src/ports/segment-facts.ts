@@ -1,5 +1,5 @@
 /**
- * The facts in the records of a segment, for a run that continues or ends while no scheduler has it.
+ * Reads a segment's stored records, for a run that continues or ends while no scheduler has it.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { ResponseRecord, SegmentRequests, SentKeys } from '@stormglass/runtime';

@@ -57,7 +57,7 @@ export function soleMachine(
     calls: new Calls(() => SELF, undefined, ports),
     engine: nothing,
     isStopping: () => isStopping,
-    // The process ends it, once the work in progress has ended.
+    // Only sets the flag. The process shuts the server down once the work in progress has finished.
     stop: () => void (isStopping = true),
     kill: nothing,
   };

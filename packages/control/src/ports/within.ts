@@ -1,6 +1,8 @@
 import type { Timers } from '@stormglass/runtime';
 
-/** Resolves with `undefined` if the work takes longer than `ms`, as it does beside a machine that hangs. */
+/**
+ * Resolves with `undefined` if the work takes longer than `ms`, for example because another machine hangs.
+ */
 export async function within<T>(
   timers: Pick<Timers, 'after'>,
   ms: number,
@@ -17,7 +19,10 @@ export async function within<T>(
 
 const waits = new WeakMap<AbortSignal, Set<() => void>>();
 
-/** The functions that a signal calls when it aborts. They share a listener, since adding one is linear. */
+/**
+ * The functions to call when a signal aborts. They share one listener, because adding a listener takes linear
+ * time.
+ */
 export function waitsOf(signal: AbortSignal): Set<() => void> {
   const known = waits.get(signal);
   if (known !== undefined) return known;
@@ -30,8 +35,8 @@ export function waitsOf(signal: AbortSignal): Set<() => void> {
 }
 
 /**
- * Settles like `work`, or like `otherwise` once the signal aborts. Work on the store of a term that has ended
- * never settles, and its machine may live on.
+ * Settles like `work`, or like `otherwise` once the signal aborts. This is needed because store operations of
+ * an ended term never settle, while the machine may keep running.
  */
 export function unlessAborted<T>(
   signal: AbortSignal,

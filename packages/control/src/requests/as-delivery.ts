@@ -9,7 +9,7 @@ import { sha256Of } from '../service/digests.ts';
 
 const SOURCE_BYTES = 12;
 
-/** Services remember the keys that are made from this text, so the hash may never change. */
+/** External services store the idempotency keys derived from this string, so the hash must never change. */
 const keySourceFor = (key: string): string =>
   `e${bytesToHex(sha256Of(key).subarray(0, SOURCE_BYTES))}`;
 

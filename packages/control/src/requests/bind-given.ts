@@ -53,7 +53,7 @@ export interface BoundGiven {
   readonly fittedTo: BoundRequest['fittedTo'];
   readonly requestLog: BoundRequest['requestLog'];
   readonly keyedRequests: BoundRequest['keyedRequests'];
-  /** Set if the new run joins that family. */
+  /** Set if the new run joins the earlier run's family. */
   readonly related: BoundRequest['related'];
   readonly responseRules: ResponseRules | undefined;
   readonly warnings: BoundRequest['warnings'];
@@ -83,7 +83,8 @@ const TOO_LARGE: Failure = {
 };
 
 /**
- * The history has a reference in place of the value of a key trigger's change. A rerun gets today's value.
+ * The history stores a reference instead of the value in a key trigger's change. A rerun gets the current
+ * value.
  */
 async function withChangedValues(
   gateway: RequestServices['cluster']['gateway'],
@@ -153,7 +154,10 @@ async function findEarlier(
     : past;
 }
 
-/** No call gets these, so they need not fit today's functions. */
+/**
+ * The arguments of nodes that do not run again. No call receives them, so they need not fit the current
+ * functions.
+ */
 function unusedArgumentsOf(
   { arguments: text }: PastRun,
   dag: Dag,
@@ -170,7 +174,7 @@ function unusedArgumentsOf(
   return unused;
 }
 
-/** The earlier run's arguments, beneath those of the request. */
+/** Merges the earlier run's arguments with the request's. The request's arguments take precedence. */
 function argumentsOf(
   { arguments: text }: PastRun,
   sent: unknown,
@@ -207,7 +211,7 @@ function rulesOfRetry({ triggers }: RequestServices, past: PastRun): ResponseRul
   };
 }
 
-/** The requests that the handler of a retry is to learn of too. */
+/** The earlier requests to pass on to the retry's failure handler, if it takes them. */
 function requestLogOf({ catalog }: RequestServices, dag: Dag, past: PastRun): string | undefined {
   const { onFailure } =
     (past.function === undefined ? dag : catalog.functions.find(dag.name)) ?? {};
@@ -229,7 +233,7 @@ function fitTo(
   });
   if (!fitted.ok) return fitted;
   if (rerun.renamed === undefined) return succeed({ ...fitted.value, past });
-  // A retry that has left no event is read as the run before it, but its arguments have the new ids already.
+  // A retry without events is read as its predecessor, but its arguments already use the new node ids.
   const isNewer = (node: string): boolean =>
     past.dags?.[0]?.nodes.some(({ id }) => id === node) === false;
   const args = entriesOf(JSON.parse(past.arguments || '{}')).flatMap(([node, values]) => {
@@ -255,7 +259,7 @@ interface GivenRequest {
 const isRetryBy = (rerun: Rerun | undefined): boolean =>
   rerun !== undefined && (rerun.only ?? rerun.from) === undefined;
 
-/** A dry run commits nothing. */
+/** Whether the run joins the earlier run's family. A dry run does not, because it commits nothing. */
 const joinsFamily = ({ rerun, isDryRun }: GivenRequest): boolean =>
   isRetryBy(rerun) && isDryRun !== true;
 
@@ -316,7 +320,7 @@ async function bindRetryOfFunction(
   });
 }
 
-/** `undefined` if the target is unknown, which binding it will tell. */
+/** Returns `undefined` if the target is unknown. Binding the target reports that error. */
 export function bindGiven(
   services: RequestServices,
   { kind, name }: TargetName,
@@ -333,8 +337,8 @@ export function bindGiven(
 }
 
 /**
- * A retry is the same work as a redelivery, and so takes over the key of its delivery. But whoever asks for
- * the retry of a run that is already superseded wants that work done again.
+ * A retry does the same work as a redelivery, so it inherits the delivery's key. The exception is a retry of
+ * a run that was already superseded: its caller wants the work done again.
  */
 function relatedOfRetry(
   { id, related = {}, supersededAtMs = Infinity }: Earlier,
@@ -371,7 +375,7 @@ function bindEarlier(
   if (lengthOfGiven(given) > FLOW_LIMITS.checkpointLengthMax) return fail(TOO_LARGE);
   const moved = fitted && checkMovedItems(dag, fitted.value.past, fitted.value, sent);
   if (moved !== undefined) return fail(moved);
-  // A partial rerun also reads arguments that a retry has only inherited, which the field does not cover.
+  // A partial rerun also reads arguments that a retry inherited, which `lacksArguments` does not cover.
   const isCovered = retried !== undefined || past?.related?.retryOf === undefined;
   const mayHaveStandIns = !isCovered || (past?.lacksArguments ?? true);
   const args =

@@ -1,6 +1,6 @@
 /**
- * Turns `hold` into the terms of a dry run that sends no unsafe request: its mocks, and the keys and the
- * recorded responses of an earlier run. Only the controller takes such a request.
+ * Turns `hold` into the settings of a dry run that sends no unsafe request: its mocks, and the keys and
+ * recorded responses of an earlier run. Only the controller accepts such a request.
  */
 import type { HoldOptions } from '@stormglass/contract';
 import { fail, movedPath, type Result, segmentIdOf, succeed } from '@stormglass/core';
@@ -25,7 +25,9 @@ export interface PastTraces {
   readonly response: (segment: string, request: string) => Promise<string | undefined>;
 }
 
-/** The responses travel with the request. One that does not fit counts as not recorded. */
+/**
+ * Limits the responses, which travel with the request. A response beyond the limit counts as not recorded.
+ */
 const RECORDED_LENGTH_MAX = 4 * 2 ** 20;
 const RECORDED_MAX = 1_000;
 
@@ -56,7 +58,7 @@ async function recordedIn(
   return recorded;
 }
 
-/** Each request once, however many attempts have received its response. */
+/** The unsafe requests, each listed once even if several attempts received its response. */
 function unsafeRequestsIn(events: TracedRun['events']) {
   const requests = events.flatMap((event) => {
     if (event.kind !== 'fetch.finished' || isSafeRequest(event) || event.notSent !== undefined)
@@ -73,7 +75,7 @@ function onlyNodeOf({ target }: BoundRequest): string | undefined {
   return target.dag.nodes.length === 1 ? target.dag.nodes[0]?.id : undefined;
 }
 
-/** The fields of the request by which its calls have the keys that they had in the earlier run. */
+/** The request fields that give its calls the same idempotency keys as in the earlier run. */
 function keysOf(request: BoundRequest, { run, events }: TracedRun, { node, send }: HoldOptions) {
   const end = events.findLast((event) => event.kind === 'invocation.finished');
   const family = parseFamilyKeys(request.family ?? end?.family);
@@ -82,7 +84,7 @@ function keysOf(request: BoundRequest, { run, events }: TracedRun, { node, send 
     node === undefined || own === undefined
       ? family.keyNames
       : [[own, movedPath(node, new Map(family.keyNames))]];
-  // A list may have other items for as long as none of their keys leaves.
+  // A list may have different items, as long as no request is sent with their keys.
   const lists = send === undefined ? [] : family.lists;
   const { firstRun = run.id, keySource } = run.related ?? {};
   return {
@@ -117,7 +119,7 @@ export async function bindHold(
       detail: `No invocation ${shown(invocation)} is known here.`,
     });
   const own = await traces.familyOf(earlier);
-  // A dry run stands for the family whose keys it has.
+  // If the earlier run was a dry run, use the family whose keys it borrowed.
   const lender = earlier.isDryRun === true && earlier.related?.firstRun;
   const first = lender ? await runs.find(lender) : undefined;
   const family = first === undefined ? own : await traces.familyOf(first);
@@ -127,7 +129,7 @@ export async function bindHold(
   return succeed({
     ...request,
     ...(traced && keysOf(request, traced, options)),
-    // Only the one request that leaves is judged.
+    // Set only with `send`, because only the request that is really sent goes through the repeat guard.
     keyedRequests: past?.keyedRequests,
     hold: { mocks, recorded: await recordedIn(traces, family), send },
   });
