@@ -1,6 +1,6 @@
 /**
- * The one entry for a request to run or to retry: it finds the earlier run, fits it to today's definitions,
- * binds the arguments, and then submits or retries. The API and the test kit both enter here.
+ * The single entry point for a request to run or retry, used by both the API and the test kit. It finds the
+ * earlier run, fits it to the current definitions, binds the arguments, and then submits or retries.
  */
 import type { HoldOptions, Rerun } from '@stormglass/contract';
 import { fail, must, type Result, succeed } from '@stormglass/core';
@@ -35,7 +35,7 @@ export interface RunBody {
     readonly hold?: HoldOptions | undefined;
   };
   readonly drafted?: BoundDraft | undefined;
-  /** With `hold`, only safe requests leave. */
+  /** With `hold`, only safe requests are sent. */
   readonly dryRun?: 'true' | 'hold' | undefined;
 }
 
@@ -88,7 +88,10 @@ function retry(
   });
 }
 
-/** A dry run that may send with the keys of a family is linked to that before it begins. */
+/**
+ * Submits a dry run. If it may send a request with a family's keys, it is linked to the family before it
+ * starts.
+ */
 async function submitHeld(
   services: RequestServices,
   bound: Result<BoundRequest>,
@@ -103,12 +106,15 @@ async function submitHeld(
   const refusal = await runs.sendingDryRuns.add(firstRun, { id, keyNames });
   if (refusal !== undefined) return fail(refusal);
   const answer = await submit(services, bound, caller, id);
-  // The request was refused, or has received the answer of an equal one.
+  // No run started: the request was refused, or got the response of an identical earlier request.
   if ((await runs.find(id)) === undefined) await runs.sendingDryRuns.remove(firstRun, id);
   return answer;
 }
 
-/** Binds a request without submitting it. `newest` answers a retry of a family that needs none. */
+/**
+ * Binds a request without submitting it. Returns `newest` instead for a retry of a family that needs no
+ * retry.
+ */
 export async function bindRun(
   services: RequestServices,
   target: TargetName,
@@ -164,19 +170,19 @@ async function requestTrial(
   fittings = 1,
 ): Promise<Requested> {
   const bound = await bindRun(services, target, body);
-  // A repeat of the request gets its first answer, even if it could not be bound any more.
+  // Submit anyway, so that a duplicate request gets its original response even if it can no longer be bound.
   if (!bound.ok) return submit(services, bound, caller);
   const request = bound.value;
   if ('newest' in request) return retry(services, request.newest, undefined, caller);
   const answer = await submitTrial(services, request, body, caller);
-  // A retry is fitted again if a deploy has come between its fitting and its acceptance.
+  // Fit a retry again if a deploy happened after it was fitted and before it was accepted.
   const isRefused = !answer.ok && answer.failure.type === 'unavailable';
   return isRefused && isStale(services.catalog, request) && fittings < FITTINGS_MAX
     ? requestTrial(services, target, body, caller, fittings + 1)
     : answer;
 }
 
-/** A plain call is bound and submitted in the same turn. */
+/** Binds and submits a request. A plain call does both synchronously. */
 export function requestRun(
   services: RequestServices,
   target: TargetName,

@@ -8,7 +8,10 @@ import type { Trigger } from '../tables/trigger-record.ts';
 
 export type ResponseRules = Pick<BoundRequest, 'on5xx' | 'on4xx' | 'isOfEndpoint'>;
 
-/** Writes under a refusal may be meant, which an explicit `false` says. */
+/**
+ * An explicit `rollbackOn4xx: false` means that writes with a 4xx response are intended, so there is no
+ * warning.
+ */
 export function responseRulesOf({
   edition,
   http,

@@ -1,6 +1,7 @@
 /**
- * Keeps what the `fetch` of a space's runs got: with an accepted invocation until it ends, so that it does
- * not send again after a restart or on another machine, and in the history, beside what it sent.
+ * Stores the responses to `fetch` for a space's runs in two places. They are kept with an accepted invocation
+ * until it ends, so that it does not resend a request after a restart or on another machine. They are also
+ * kept in the history, beside the requests.
  */
 import { type RecordedResponse, recordedResponse } from '@stormglass/contract';
 import * as z from 'zod';
@@ -96,7 +97,7 @@ function publicFormOf(outcome: FetchOutcome): RecordedResponse {
 
 /**
  * The text for the history; `undefined` if the budget has no room for the response.
- * @param digest that of an unsafe request, by which a dry run finds the response
+ * @param digest the digest of an unsafe request, which a dry run uses to find the response
  */
 export const archivedText = (
   outcome: FetchOutcome,
@@ -109,7 +110,7 @@ export const archivedText = (
 
 const archived = recordedResponse.extend({ digest: z.string().optional() });
 
-/** `undefined` if the history has no response, or only a mark in its place. */
+/** `undefined` if the history has no response, or only a placeholder. */
 export const parseArchived = (text: string | undefined): z.infer<typeof archived> | undefined =>
   archived.safeParse(jsonOrNothing(text)).data;
 
@@ -139,7 +140,7 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   readonly #keys = new Map<InvocationId, Set<string>>();
   readonly #facts = new Map<InvocationId, Facts>();
   readonly #budget: ReplacedBudget;
-  /** Requests take no room from the responses, which dry runs need. */
+  /** A separate budget, so that requests cannot crowd out the responses that dry runs need. */
   readonly #requestBudget: ReplacedBudget;
   readonly #codec: Codec<ResponseRecord>;
 
@@ -160,7 +161,9 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     for (const id of this.#keys.keys()) this.#noteFacts(id, await this.read(id).catch(() => []));
   }
 
-  /** Call once they are resumed. Removes what a crash has left of ended ones. */
+  /**
+   * Call after the accepted invocations are resumed. Removes records of ended invocations left by a crash.
+   */
   forgetEnded(): void {
     for (const id of this.#keys.keys()) if (!this.#deps.isDurable(id)) this.forget(id);
   }
@@ -185,7 +188,7 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     return this.#keys.has(id);
   }
 
-  /** Whether the records of this run are saved, which ends with the run. */
+  /** Whether this run's records are being saved. That stops when the run ends. */
   takes(id: InvocationId): boolean {
     return this.#deps.isDurable(id);
   }
@@ -207,7 +210,10 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     return readable === undefined ? records : records.map((record) => changeTexts(record, unseal));
   }
 
-  /** On a full disk the run continues without the record, and its outcome is unknown after a restart. */
+  /**
+   * If the disk is full, the run continues without the record, and the request's outcome is unknown after a
+   * restart.
+   */
   async save(id: InvocationId, record: ResponseRecord): Promise<void> {
     await this.saveIntent(id, record);
   }
@@ -253,7 +259,7 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     if (text !== undefined) history?.addRequest(id, name, text);
   }
 
-  /** For the record that another machine has made. */
+  /** Archives a request record that another machine has built. */
   archiveRequestText(id: InvocationId, name: string, text: string): void {
     this.#deps.history?.addRequest(id, name, this.#deps.masking.inJson(id, text));
   }

@@ -1,11 +1,12 @@
 /**
- * The records of one segment's keyed requests, from which the controller tells what a checkpoint commits.
+ * The records of one segment's keyed requests. The controller uses them to determine what a checkpoint
+ * commits.
  */
 import { type ResponseRecord, tryNumberOf } from '@stormglass/runtime';
 
 export class KeyedRecords {
   readonly #records: ResponseRecord[] = [];
-  /** By ordinal, whether the request's response may be lent. */
+  /** By ordinal, whether the request's response may be reused. */
   readonly #keepsResponse = new Map<number, boolean>();
   #nextTry: number | undefined;
 
@@ -18,7 +19,10 @@ export class KeyedRecords {
     return this.#records;
   }
 
-  /** Takes records in any order, but no response before the call with its intent. */
+  /**
+   * Records may come in any order within a call, but a response must not come in an earlier call than its
+   * intent.
+   */
   note(records: readonly ResponseRecord[]): void {
     for (const record of records) {
       const { keyed } = record.intent ?? {};

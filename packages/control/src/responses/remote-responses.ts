@@ -29,7 +29,10 @@ import type { AssignedRuns } from '../runs/assigned-runs.ts';
 import { archivedText, type KeptResponses } from './kept-responses.ts';
 import { archivedRequestText } from './request-record.ts';
 
-/** A run does not time out for the loss of the controller: it continues, and its record follows later. */
+/**
+ * How long a run waits for a response to be saved. If the controller is lost, the run then continues instead
+ * of timing out, and the record is saved later.
+ */
 const SAVE_WAIT_MS = 1_000;
 
 /** Answers the machines until `signal` aborts. */
@@ -66,9 +69,9 @@ export class RemoteResponses implements ResponseKeeper {
   readonly #onBug: (error: unknown) => void;
   readonly #scope: Scope;
   readonly #budget: ReplacedBudget;
-  /** Requests take no room from the responses, which dry runs need. */
+  /** A separate budget, so that requests cannot crowd out the responses that dry runs need. */
   readonly #requestBudget: ReplacedBudget;
-  /** Saves that have waited for {@link SAVE_WAIT_MS}, and still do. */
+  /** The number of saves that are still pending after {@link SAVE_WAIT_MS}. */
   #overdue = 0;
 
   constructor(
@@ -92,7 +95,10 @@ export class RemoteResponses implements ResponseKeeper {
     return (await this.#ask(id, LOAD_RESPONSES, id)) ?? [];
   }
 
-  /** It does not wait for a controller, which would use up the run's time. The run is sent again instead. */
+  /**
+   * Does not wait for a controller, because that would use up the run's time. The run is dispatched again
+   * instead.
+   */
   async loadParts(id: InvocationId, parts: readonly string[]): Promise<LoadedParts> {
     const controller = this.#machines.controller();
     const loaded =
@@ -138,8 +144,8 @@ export class RemoteResponses implements ResponseKeeper {
   }
 
   /**
-   * Waits for a controller as long as the invocation runs here.
-   * @param ifEnded the answer once it runs here no more
+   * Calls the controller, and retries for as long as the invocation runs on this machine.
+   * @param ifEnded the result once the invocation no longer runs here
    */
   #ask<Request, Answer>(
     id: InvocationId,

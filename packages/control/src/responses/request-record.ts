@@ -1,5 +1,5 @@
 /**
- * Makes the history's record of a function's request: its beginning, without secrets and credentials.
+ * Builds the history's record of a function's request, truncated and without secrets or credentials.
  */
 import type { RecordedRequest } from '@stormglass/contract';
 import {
@@ -17,7 +17,9 @@ import type { RunMasking } from '../ports/masking.ts';
 const RECORDED_BODY_BYTES_MAX = 16 * 1024;
 /** For the URL, and for all headers together. */
 const RECORDED_HEAD_BYTES_MAX = 8 * 1024;
-/** Masking comes before the cut and sees twice as much, so that the cut leaves no part of a value. */
+/**
+ * Masking runs before truncation, on twice as much text, so that truncation cannot leave part of a secret.
+ */
 const SEEN_LENGTH_MAX = 2 * RECORDED_BODY_BYTES_MAX;
 
 const MASKED = '[masked]';
@@ -71,12 +73,12 @@ function headerText(name: string, value: string, hide: (text: string) => string)
   if (!CREDENTIAL_HEADER.test(name) || isIdempotencyHeader(name)) return hide(value);
   const scheme = SCHEME.exec(value)?.[0] ?? '';
   const given = value.slice(scheme.length);
-  // Base64 would hide which secret is in it.
+  // Decode Basic credentials, because Base64 would hide which secret they contain.
   const pair = /^basic/iu.test(scheme) ? hide(orUndefined(() => atob(given)) ?? '') : '';
   return scheme + credentialText(pair.includes('[secret ') ? pair : hide(given));
 }
 
-/** Never ends inside a character. */
+/** Truncates text to `bytesMax` bytes of UTF-8, without splitting a character. */
 function beginningOf(text: string, bytesMax: number): string {
   if (text.length * 3 <= bytesMax) return text;
   return text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(bytesMax)).read);

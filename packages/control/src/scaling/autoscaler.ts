@@ -1,6 +1,6 @@
 /**
- * The controller's part in scaling: it gathers what the machines measure, judges the objectives, and asks
- * the policy once a period how many machines are wanted (docs/operating/scaling.md).
+ * The controller's part in scaling. It gathers the machines' measurements, evaluates the objectives, and asks
+ * the policy once per period how many machines are wanted (docs/operating/scaling.md).
  */
 import {
   logEntry,
@@ -30,16 +30,19 @@ import { ScalingPeers } from './scaling-peers.ts';
 import { ScalingRecords } from './scaling-records.ts';
 import { SlaGuard } from './sla-guard.ts';
 
-/** A report over more than this is from before an upgrade or an outage, and says nothing of now. */
+/**
+ * A report that spans more than this began before an upgrade or an outage, so it does not reflect the current
+ * load.
+ */
 const SPAN_MS_MAX = 4 * PLAN_PERIOD_MS;
-/** Less of a period gives no rate worth telling. */
+/** A shorter span gives no meaningful rate. */
 const SPAN_MS_MIN = 1_000;
-/** Above this load, threads have queues. */
+/** Above this load, work queues up on the threads. */
 const CROWDED = 0.7;
-/** The thread of storage also works without calls, so its time for one call is capped. */
+/** Caps the storage time per call, because the storage thread also does work that is unrelated to calls. */
 const STORAGE_SERVICE_MS_MAX = 1;
 
-/** Seconds of work in a second, and the mean work of a call. */
+/** Seconds of work per second, and the mean work per call. */
 interface Load {
   readonly workers: number;
   readonly storage: number;
@@ -102,7 +105,7 @@ export class Autoscaler {
     this.#term = term;
     await this.#records.load(term);
     this.#decided = this.#records.wanted;
-    // What the machines have counted so far belongs to no period.
+    // Gather once and discard, because what the machines have counted so far belongs to no period.
     await this.#gather();
     this.#startedAtMs = own.clock.nowMs();
     this.#open = new Period(this.#startedAtMs);
@@ -114,7 +117,7 @@ export class Autoscaler {
     this.#wakeLater();
   }
 
-  /** With the calls up to now. Callers that wait together share one round of the machines. */
+  /** The status, including the calls up to now. Concurrent callers share one poll of the machines. */
   status(): Promise<ScalingStatus> {
     this.#asked ??= this.#inTurn(async () => {
       this.#asked = undefined;
@@ -169,7 +172,10 @@ export class Autoscaler {
     for (const id of this.#machines.keys()) if (!ids.includes(id)) this.#machines.delete(id);
   }
 
-  /** Returns the saving of the budgets, which may wait for the engine and so must not keep the turn. */
+  /**
+   * Returns a function that saves the error budgets. It may wait for the database, so it must run outside the
+   * lock.
+   */
   async #endPeriod(): Promise<() => Promise<void>> {
     await this.#gather();
     const atMs = this.#deps.own.clock.nowMs();
@@ -210,7 +216,7 @@ export class Autoscaler {
     return this.#decided ?? this.#machinesMost;
   }
 
-  /** The mean over the machines. */
+  /** The mean number of threads per machine. */
   #threads(): number {
     const sum = this.#machines.values().reduce((all, { threads }) => all + threads, 0);
     return sum / this.#machines.size || 1;
@@ -253,7 +259,7 @@ export class Autoscaler {
     return { ...plan, unmet: [alone, ...plan.unmet] };
   }
 
-  /** By whole periods only, so that a burst of a second adds no machine. */
+  /** Decides from complete periods only, so that a one-second burst does not add a machine. */
   #decide(): void {
     const load = this.#loads.at(-1) ?? IDLE;
     const { wanted, why, actions, unmet } = this.#plan(load, this.#judge(load));
@@ -261,7 +267,7 @@ export class Autoscaler {
     if (actions.length > 0) this.#decided = wanted;
     for (const action of actions) this.#note({ ...action, at: this.#now(), wanted });
     const { cluster } = this.#deps;
-    // Nothing follows the plan of a single server, and its released viewers would get a gap under load.
+    // Nothing acts on a single server's plan, and logging it would give released viewers a gap under load.
     if (cluster.machines.isAlone) return;
     if (this.#decided !== undefined) this.#records.saveWanted(this.#decided).catch(this.#warn);
     if (actions.length === 0) return;
@@ -283,7 +289,7 @@ export class Autoscaler {
     cluster.router.append(logEntry(Math.max(0, Math.round(elapsedMs * 1_000)), event));
   }
 
-  /** Judges the calls up to now, and tells the machines. */
+  /** Evaluates the objectives for the calls up to now, and sends the verdict to the machines. */
   async #publish(): Promise<ScalingStatus> {
     const nowMs = this.#deps.own.clock.nowMs();
     const spanMs = nowMs - this.#open.fromMs;

@@ -1,6 +1,7 @@
 /**
- * The functions and DAGs whose line in the scheduler is known to stay full for a moment. Their calls can be
- * refused unread, which costs the server's thread far less than a way to the scheduler and back.
+ * Tracks the functions and DAGs whose scheduler queue is known to stay full for a moment. Their calls can be
+ * refused without reading the body, which costs the server's thread far less than a round trip to the
+ * scheduler.
  */
 import type { Failure } from '@stormglass/core';
 

@@ -1,6 +1,6 @@
 /**
- * A histogram of latencies that merges over machines and periods. Each bucket also sums the parts of its
- * calls' time, so a percentile comes with its causes.
+ * A latency histogram that can be merged across machines and periods. Each bucket also sums the components of
+ * its calls' time, so that a percentile can be broken down by cause.
  */
 import type { CallTimes } from '../protocol/scaling-topics.ts';
 

@@ -1,17 +1,17 @@
 /**
- * Counts the calls of one machine, with their latencies and the work that they bring.
+ * Counts the calls of one machine, with their latencies and the work that they need.
  *
- * Work is counted when a call arrives, at what such calls have cost lately. So calls that wait or are
- * refused count too, and an overload shows as more than the machine can do.
+ * Work is counted when a call arrives, using the recent cost of such calls. So queued and refused calls count
+ * too, and an overload shows up as more work than the machine can do.
  */
 import type { MessageOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import { Latencies } from './latencies.ts';
 import { type CallTimes, CLUSTER, type Report } from '../protocol/scaling-topics.ts';
 
-/** The functions and DAGs whose cost is remembered. */
+/** The maximum number of functions and DAGs whose cost is remembered. */
 const COSTS_MAX = 4_096;
-/** The mean cost of a call is taken over about this many. */
+/** The mean cost is averaged over about this many calls. */
 const COST_CALLS = 20;
 
 interface Cost {
@@ -19,7 +19,7 @@ interface Cost {
   meanUs: number;
   /** Calls that have arrived since the last report. */
   arrived: number;
-  /** Those that have ended since then, and their work. */
+  /** The calls that have ended since the last report, and their total work. */
   ended: number;
   endedUs: number;
 }
@@ -61,7 +61,7 @@ export class LoadMeter {
   /** The costs of the calls since the last report. */
   readonly #used = new Set<Cost>();
 
-  /** @param target names the function or DAG over all spaces */
+  /** @param target identifies the function or DAG across all spaces */
   arrive(target: string): Cost {
     let cost = this.#costs.get(target);
     if (cost === undefined) {
@@ -105,7 +105,7 @@ export class LoadMeter {
     return subject;
   }
 
-  /** Begins to count again. */
+  /** Returns the counts since the last call, and resets them. */
   take(): Pick<Report, 'calls' | 'workMs' | 'subjects'> {
     const subjects = Array.from(this.#subjects, ([of, { offered, refused, latencies }]) => ({
       of,
@@ -115,7 +115,7 @@ export class LoadMeter {
     }));
     let workUs = 0;
     for (const cost of this.#used) {
-      // Until one has ended, nobody knows what the calls cost. They count in a later report.
+      // The cost is unknown until a call has ended, so count these calls in a later report.
       if (cost.calls === 0) continue;
       workUs += cost.arrived * (cost.ended === 0 ? cost.meanUs : cost.endedUs / cost.ended);
       Object.assign(cost, { arrived: 0, ended: 0, endedUs: 0 });

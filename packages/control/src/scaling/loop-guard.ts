@@ -1,15 +1,15 @@
 /**
- * Refuses calls while the server's own thread is the limit. They then wait in the sockets, where the scheduler's
- * queue cannot see them, and each turn of the event loop takes longer than the one before.
+ * Refuses calls while the server's own thread is the bottleneck. Calls then wait in the sockets, where the
+ * scheduler's queue cannot see them, and each turn of the event loop takes longer than the last.
  *
- * Once turns have been long for `QUEUE_MS`, each function or DAG gets as many calls in a turn as would have kept
- * the last one short. A burst or a single pause therefore refuses nothing.
+ * Once turns have been long for `QUEUE_MS`, each function or DAG is limited to the number of calls per turn
+ * that would have kept the last turn short. So a burst or a single pause causes no refusals.
  */
 import type { ScalingClock } from '../ports/scaling-clock.ts';
 
-/** The share of `QUEUE_MS` above which a turn is long. A call takes several turns. */
+/** A turn is long if it exceeds this fraction of `QUEUE_MS`. A call takes several turns. */
 const TURN_SHARE_MAX = 1 / 10;
-/** So many calls of one target are taken in any turn, so that a burst stays whole. */
+/** At least this many calls per target are admitted in every turn, so that a burst is not split. */
 const CALLS_MIN = 256;
 
 export class LoopGuard {
@@ -48,11 +48,11 @@ export class LoopGuard {
     const nowMs = this.#clock.nowMs();
     const turnMs = nowMs - (this.#turnSinceMs ?? nowMs);
     this.#turnSinceMs = undefined;
-    // A turn without calls says nothing.
+    // Ignore a turn without calls.
     if (this.#taken.size === 0) return;
     const share = (this.#queueMs * TURN_SHARE_MAX) / Math.max(1, turnMs);
     if (share < 1 || this.#hasRefused) {
-      // One turn counts for half at most, however long it was.
+      // A single turn counts for at most half of `QUEUE_MS`, however long it was.
       const sinceMs = this.#lag?.sinceMs ?? nowMs - Math.min(turnMs, this.#queueMs / 2);
       this.#lag = { sinceMs, untilMs: nowMs };
       if (nowMs - sinceMs >= this.#queueMs)

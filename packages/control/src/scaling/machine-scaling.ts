@@ -1,6 +1,6 @@
 /**
- * One machine's part in scaling: it measures its calls for the controller, and refuses those above its share
- * of the rate of an SLA that is missed, or above what the server's thread or a full line can take.
+ * One machine's part in scaling. It measures its calls for the controller. It refuses calls that exceed its
+ * share of a missed SLA's rate, that the server's thread cannot handle, or whose scheduler queue is full.
  */
 import type { Objective, ScalingDecision, ScalingSample, WorkerStatus } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -26,7 +26,7 @@ import {
 } from '../protocol/scaling-topics.ts';
 import type { ScalingClock } from '../ports/scaling-clock.ts';
 
-/** Without news from a controller for this long, a machine refuses nothing and reports no verdict. */
+/** A verdict expires after this long. The machine then enforces no SLA limit and reports no verdict. */
 const VERDICT_MS = 4 * PLAN_PERIOD_MS;
 
 const SAMPLES_MAX = (6 * 3_600_000) / PLAN_PERIOD_MS;
@@ -61,7 +61,7 @@ const refusalOf = (target: Target, of: string, { rate }: Objective): Failure => 
 
 export class MachineScaling {
   readonly clock: ScalingClock;
-  /** The calls of all spaces that were answered with `overloaded`, by what had no room. */
+  /** The number of calls in all spaces that were refused with `overloaded`, by cause. */
   readonly refused = { queue: 0, limit: 0, sla: 0, instances: 0 };
   /** The controller's samples and decisions. Every machine keeps them, for the next controller. */
   readonly samples: SharedLog<ScalingSample>;
@@ -92,12 +92,12 @@ export class MachineScaling {
       void answered.then(
         (answer) => {
           this.#meter.price(cost, answer);
-          // An accepted invocation runs again.
+          // An accepted invocation is retried, so it does not count as refused.
           if (answer.refusal !== undefined && isAccepted !== true)
             this.refused[answer.refusal] += 1;
           if (answer.fullForMs !== undefined && answer.failure !== undefined)
             this.#full.add(inSpace, answer.failure, this.clock.nowMs(), answer.fullForMs);
-          // A run in another space waits for its turn by design, so its latency says nothing.
+          // Runs in other spaces queue by design, so their latency is not measured.
           if (space === undefined) this.#meter.end(this.#objectiveOf(target) && name, answer);
         },
         () => undefined,
@@ -111,9 +111,10 @@ export class MachineScaling {
   }
 
   /**
-   * For a call to `main` whose body has not been read. Returns its refusal, if the event loop lags or its
-   * line is full.
-   * @param joinsLine false if it may be accepted, or repeat an earlier request
+   * Admits a call to `main` before its body is read. Returns a refusal if the event loop lags or the target's
+   * queue is full.
+   * @param joinsLine false if the call may become an accepted run, or may be a duplicate of an earlier
+   * request
    */
   admitUnread(target: Target, joinsLine: boolean): Failure | undefined {
     const name = pathOfTarget(target);
@@ -126,7 +127,7 @@ export class MachineScaling {
     return ofLine ?? { type: 'overloaded', detail: LAGGING, ...target };
   }
 
-  /** Counts a call to `main` that is about to start. Returns its refusal, if an SLA has one. */
+  /** Counts a call to `main` that is about to start. Returns a refusal if it exceeds an SLA's rate limit. */
   admit(target: Target): Failure | undefined {
     const objective = this.#offer(target);
     if (this.#limits.size === 0 || this.verdict() === undefined) return undefined;
@@ -189,7 +190,7 @@ export class MachineScaling {
     return last && this.clock.nowMs() - last.atMs <= VERDICT_MS ? last.verdict : undefined;
   }
 
-  /** Counts the call towards the rates of its objectives. Returns the target's own. */
+  /** Counts the call towards the rates of its objectives. Returns the target's own objective. */
   #offer(target: Target): Objective | undefined {
     const objective = this.#objectiveOf(target);
     this.#meter.subject(CLUSTER).offered += 1;

@@ -1,5 +1,5 @@
 /**
- * The objectives that there are, and what the latencies say of each.
+ * Lists the latency objectives, and evaluates each against the measured latencies.
  */
 import type { Objective, ObjectiveStatus } from '@stormglass/contract';
 import type { ObjectiveState, RegistryView } from '@stormglass/runtime';
@@ -41,13 +41,16 @@ export const msOf = (us: number): number => Math.round(us) / 1_000;
 const figure = (us: number): number => Number((us / 1_000).toFixed(us < 10_000 ? 1 : 0));
 
 export interface ObjectiveContext {
-  /** Reads and saves then stand in queues, which more machines shorten or which end with a move. */
+  /**
+   * Whether reads and saves are queuing, in which case more machines or the end of a move would speed them
+   * up.
+   */
   readonly isCrowded: boolean;
-  /** The median time of a save in the engine; absent without one. */
+  /** The median duration of a database save; absent on a single server. */
   readonly saveMs: number | undefined;
 }
 
-/** The time that no machine shortens, and its largest part in words. */
+/** The part of a call's time that more machines cannot reduce, and a description of its largest component. */
 function floorOf(call: CallTimes, { isCrowded, saveMs = 0 }: ObjectiveContext) {
   const share = (us: number): string => `${figure(us)} of the ${figure(call.elapsedUs)} ms`;
   const { computingUs, outsideUs, heaviest, heaviestUs } = call;
@@ -82,7 +85,7 @@ export interface Judgement {
   readonly state: ObjectiveState | undefined;
 }
 
-/** @param call the one at the objective's percentile */
+/** @param call the call at the objective's percentile */
 export function judge(
   { of, title, objective }: Subject,
   call: CallTimes | undefined,

@@ -54,7 +54,7 @@ export function callAt(
   return all.at(percentile);
 }
 
-/** A machine's share of the calls that were offered. One that has had none gets a little. */
+/** A machine's share of the offered calls. A machine that has had no calls still gets a small share. */
 export function shareOf(
   periods: readonly Period[],
   of: string,

@@ -24,7 +24,7 @@ export class ScalingPeers {
     this.#own = own;
   }
 
-  /** The number of machines that serve and stay. */
+  /** The number of machines that are ready, and so neither joining nor draining. */
   get serving(): number {
     const members = this.#cluster.machines.view().machines;
     return Math.max(1, members.filter(({ state }) => state === 'ready').length);
@@ -35,12 +35,15 @@ export class ScalingPeers {
     return [this.#cluster.machines.self, ...this.#others()];
   }
 
-  /** A late report still reaches `take`, because its machine has begun to count again. */
+  /**
+   * Collects the machines' reports. A late report still reaches `take`, because its machine has reset its
+   * counts.
+   */
   async gather(take: (machine: MachineId, report: Report) => void): Promise<void> {
     const { machines, ports } = this.#cluster;
     const calls = this.#others().map(async (id) => {
       const report = await machines.calls.call(id, GET_REPORT, null, Infinity);
-      // A machine that is still starting has nothing to tell.
+      // A machine that is still starting has no report.
       if (report !== undefined) take(id, report);
     });
     const others = within(ports.timers, SCALING_TIMEOUT_MS, Promise.allSettled(calls));

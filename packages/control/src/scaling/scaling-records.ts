@@ -64,7 +64,7 @@ export class ScalingRecords {
     });
   }
 
-  /** The last controller's decision, unless the whole cluster has started since. */
+  /** The last controller's decision, unless the whole cluster has restarted since. */
   get wanted(): number | undefined {
     const saved = this.#wanted.get(KEY);
     return saved?.generation === this.#cluster.machines.view().generation

@@ -1,11 +1,12 @@
 /**
- * Decides which SLAs refuse calls. Refusing makes an objective met again, so that alone cannot end it: the
- * limit stays until no call is above the rate, or until a try without it is due.
+ * Decides which SLAs refuse calls. Refusing calls causes the objective to be met again, so meeting it is not
+ * enough to lift the limit. The limit stays until no call exceeds the rate, or until it is time to try
+ * without it.
  */
 import type { Objective } from '@stormglass/contract';
 import { areEqualObjectives } from './objectives.ts';
 
-/** How long an objective is met before the first try. Each try that fails doubles it. */
+/** How long an objective must be met before the first try without the limit. Each failed try doubles this. */
 const HOLD_MS_MIN = 60_000;
 const HOLD_MS_MAX = 8 * HOLD_MS_MIN;
 
@@ -28,7 +29,7 @@ export class SlaGuard {
   #guarded = new Map<string, Guarded>();
   #machines = 0;
 
-  /** Returns those whose calls above the rate are to be refused now. */
+  /** Returns the SLAs that must now refuse calls above their rate. */
   limited(states: readonly SlaState[], machines: number, nowMs: number): readonly SlaState[] {
     const hasGrown = machines > this.#machines;
     this.#machines = machines;

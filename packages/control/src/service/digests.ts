@@ -1,5 +1,5 @@
 /**
- * SHA-256 of texts, and the text forms of a few bytes.
+ * SHA-256 of strings, and Base64 encodings of short byte arrays.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
@@ -12,6 +12,6 @@ export const base64Of = (bytes: Uint8Array): string => btoa(String.fromCodePoint
 export const base64UrlOf = (bytes: Uint8Array): string =>
   base64Of(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
-/** The time that it takes does not tell where two digests differ. */
+/** Compares in constant time, so that timing does not reveal where two digests differ. */
 export const areSameDigests = (a: Uint8Array, b: Uint8Array): boolean =>
   a.reduce((differing, byte, at) => differing | (byte ^ (b[at] ?? 0)), a.length ^ b.length) === 0;

@@ -1,5 +1,5 @@
 /**
- * When a controller that stops may hand over before its machine leaves
+ * Decides whether a stopping controller may hand over before its machine leaves
  * (docs/internals/machines.md#handing-over).
  */
 import type { Machines } from '../ports/machines.ts';

@@ -1,5 +1,5 @@
 /**
- * Tells apart and describes the values of a request's body.
+ * Type guards and short descriptions for the values in a request's body.
  */
 
 export const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>

@@ -3,7 +3,9 @@
  */
 import type { Store } from '@stormglass/runtime';
 
-/** Size and room are those of the whole store. Closing the part leaves the store open. */
+/**
+ * Size and free space are those of the whole store. Closing the returned store leaves the whole store open.
+ */
 export function prefixedStore(store: Store, prefix: string): Store {
   const outer = (key: string): string => prefix + key;
   const inner = (key: string): string => key.slice(prefix.length);

@@ -1,5 +1,5 @@
 /**
- * The one way in which a service tries again.
+ * The retry loop that all services use.
  */
 import type { Timers } from '@stormglass/runtime';
 import { waitsOf } from '../ports/within.ts';
@@ -7,7 +7,7 @@ import { waitsOf } from '../ports/within.ts';
 /** The pause before a call to another machine is repeated. */
 const RETRY_MS = 100;
 
-/** The life of a service's work: on the controller, `signal` aborts when the term ends. */
+/** The lifetime of a service's work. On the controller, `signal` aborts when the term ends. */
 export interface Scope {
   readonly timers: Pick<Timers, 'after'>;
   readonly signal: AbortSignal;

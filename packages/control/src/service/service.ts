@@ -1,12 +1,12 @@
 /**
- * The one way in which services start and stop: in a list, in order and in reverse.
+ * Starts a list of services in order, and stops them in reverse order. All services use this.
  */
 import { oneAtATime } from '@stormglass/core';
 
 export interface Service {
   /** @param signal aborts right after `stop`, or without it if the whole list is aborted */
   readonly start?: (signal: AbortSignal) => unknown;
-  /** Finishes the service's work in order. It is called only after `start` has succeeded. */
+  /** Finishes the service's work gracefully. Called only after `start` has succeeded. */
   readonly stop?: () => unknown;
 }
 
@@ -55,7 +55,7 @@ export class ServiceList implements Service {
     });
 }
 
-/** A service that is only a registration. `listen` returns the function that ends it. */
+/** A service that only registers a listener. `listen` returns the function that unregisters it. */
 export const listening = (listen: () => () => void): Service => ({
   start: (signal) => signal.addEventListener('abort', listen()),
 });

@@ -12,15 +12,15 @@ export const SPACE_BOUNDS = {
   apiKeys: 10,
   everyMsMin: 60_000,
   secrets: 10,
-  /** The body of any request but a write of a key. */
+  /** The maximum body size of any request except a write of a key. */
   bodyBytes: 256 * KB,
   // Past the limits below, the oldest entries are dropped and nothing is refused.
-  /** Earlier versions of functions, and as much of DAGs. */
+  /** For the earlier versions of functions. The earlier versions of DAGs get the same amount again. */
   archiveBytes: 2 * MB,
   formerNames: 100,
   historyBytes: 8 * MB,
   historyCachedLength: 256 * KB,
-  /** Ended runs in memory, where no history is recorded. */
+  /** Ended runs kept in memory when no history is recorded. */
   retainedRuns: 100,
   retainedLength: 2 * MB,
   logEvents: 2_048,

@@ -1,5 +1,5 @@
 /**
- * The controller's store on a machine that may become the controller. Its services are made before that.
+ * A proxy for the controller's store. A machine creates its services before it becomes the controller.
  */
 import { must } from '@stormglass/core';
 import type { Store } from '@stormglass/runtime';

@@ -1,5 +1,6 @@
 /**
- * During a rolling upgrade, machines of the release before would misread what only this one knows.
+ * Holds back new features during a rolling upgrade, because machines on the previous release would misread
+ * them.
  */
 import { type ClusterStatus, unreleasedFieldOf } from '@stormglass/contract';
 import type { Machines } from '../ports/machines.ts';
@@ -7,7 +8,7 @@ import type { Failure } from '@stormglass/core';
 import { type Addition, type ClusterView, PROTOCOL_VERSION, speaks } from '@stormglass/runtime';
 import { isoTimeOf } from './calendar.ts';
 
-/** The field of the cluster's status that tells of a pending upgrade, or no field. */
+/** The `upgrade` field of the cluster's status, or no field if no upgrade is pending. */
 export function upgradeOf({ protocol, upgradeAtMs }: ClusterView): Pick<ClusterStatus, 'upgrade'> {
   if (protocol >= PROTOCOL_VERSION) return {};
   const endsAt = upgradeAtMs === undefined ? undefined : isoTimeOf(upgradeAtMs);
@@ -19,8 +20,8 @@ interface WithMachines {
 }
 
 /**
- * The reason to refuse a feature while the cluster does not speak the addition that it needs.
- * @param what begins a sentence
+ * Refuses a feature until the cluster's protocol version includes the addition that it needs.
+ * @param what the subject of the error message
  */
 function refusalUnlessSpoken(
   { machines }: WithMachines,

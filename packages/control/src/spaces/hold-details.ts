@@ -1,5 +1,5 @@
 /**
- * A hold as the API shows it: with the work that is due, and with the ways around it.
+ * A hold as the API shows it, with the work that is due and the callers that bypass the hold.
  */
 import type { HoldDetail } from '@stormglass/contract';
 import { calleeKindOf, calleeOf } from '@stormglass/core';
@@ -35,7 +35,7 @@ function calleesOf({ functions, dags }: Catalog, caller: Definition): readonly D
   });
 }
 
-/** Names the definitions that are not on hold, and come to run this one. */
+/** Warns about the definitions that are not on hold and that run the held one, directly or indirectly. */
 function warningOf({ catalog, holds }: Parts, held: Definition): string | undefined {
   const callers = new Map<Definition, Definition[]>();
   for (const caller of [...catalog.dags.all(), ...catalog.functions.all()])

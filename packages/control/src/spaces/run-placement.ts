@@ -27,20 +27,20 @@ interface PlacementDependencies {
   readonly history: RunRecorder;
   readonly masking: RunMasking;
   readonly responses: KeptResponses;
-  /** Whether the machine has all that a function may ask for. */
+  /** Whether the machine has all the settings that a function may need. */
   readonly isReady: () => boolean;
 }
 
 interface PlacedServices {
   readonly invocations: InvocationService;
-  /** The record of a machine's run has arrived. */
+  /** Called when the record of another machine's run has arrived. */
   readonly onEnded: (id: InvocationId) => void;
   readonly isEndAwaited: () => boolean;
 }
 
 interface PlacedRuns {
   readonly remote?: RemoteRuns;
-  /** Takes an ended run whose id names this machine. */
+  /** Reports an ended run whose id names this machine. */
   readonly report?: (record: InvocationRecord) => void;
   /** The reported runs that no controller has taken yet. */
   readonly unreported?: () => Usage | undefined;
@@ -56,7 +56,10 @@ export interface RunPlacement {
   readonly connect: (services: PlacedServices) => PlacedRuns;
 }
 
-/** Nothing has to be assigned, reported or fetched, so a call costs no more than the gateway's work. */
+/**
+ * Runs everything on the controller. Nothing is assigned, reported or fetched, so a call has no extra
+ * overhead.
+ */
 export function onController({ cluster, responses }: PlacementDependencies): RunPlacement {
   const local = localSchedulers(cluster, (id) => responses.has(id));
   const sent = new Set<Promise<unknown>>();
@@ -67,7 +70,8 @@ export function onController({ cluster, responses }: PlacementDependencies): Run
     answer.then(forget, forget);
     return answer;
   };
-  // The next controller cannot find these segments, and would run them again while they still run here.
+  // Wait for these segments. The next controller cannot find them, and would rerun them while they still run
+  // here.
   const stop = () => within(cluster.ports.timers, LAST_SEGMENTS_MS_MAX, Promise.allSettled(sent));
   const { isAlone } = cluster.machines;
   return {
@@ -113,7 +117,8 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
           return remote.start(signal);
         },
         stop: async () => {
-          // Calls keep their order, so each machine then has the segments that the next controller asks for.
+          // Calls are delivered in order, so after this each machine has the segments that the next
+          // controller asks about.
           await Promise.all([drain(), remote.noteStarts(), schedulers.findRunning()]);
           invocations.accepted.releaseKeys();
         },

@@ -1,6 +1,6 @@
 /**
- * Puts together the control services of one space, and lists them in the order of their start. The server and
- * the simulator start these same lists. Every machine makes those of `main`; other spaces exist only on the
+ * Creates the control services of one space, and lists them in start order. The server and the simulator
+ * start the same lists. Every machine creates the services of `main`; other spaces exist only on the
  * controller.
  */
 import { failureOfRefusal, ignoreRefusal } from '@stormglass/runtime';
@@ -40,7 +40,7 @@ import { detailsOfHolds } from './hold-details.ts';
 import { onAnyMachine, onController } from './run-placement.ts';
 import { readingsOfSpace } from './space-readings.ts';
 
-/** The owner of a table that the machines have copies of. */
+/** A service whose table is replicated to the machines. */
 interface Copied {
   readonly isCurrent: boolean;
   readonly follow: (signal: AbortSignal) => void;
@@ -54,7 +54,7 @@ export interface SpaceControlDependencies extends Pick<
   /** Its `ownStore` is not used before `ofController` starts. */
   readonly cluster: ControlCluster;
   readonly history: HistoryPort;
-  /** Whether the history may have the responses to `fetch`. */
+  /** Whether responses to `fetch` may be kept in the history. */
   readonly keepsValues: boolean;
   readonly masking: RunMasking;
   readonly cipher: ValueCipher;
@@ -66,7 +66,7 @@ export interface SpaceControlDependencies extends Pick<
   /** Wakes the schedules and the paused runs; by default the cluster's timers. */
   readonly timers?: Scope['timers'] | undefined;
   readonly budgets?: QueueBudgets | undefined;
-  /** How many invocations the queue takes a scheduler to have room for. */
+  /** How many invocations the queue assumes that a scheduler has room for. */
   readonly capacity?: number | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
   readonly checkBeforeReading?: InvocationService['checkBeforeReading'] | undefined;
@@ -75,9 +75,9 @@ export interface SpaceControlDependencies extends Pick<
   /** The address of the space's studio, for the links that failure triggers get. */
   readonly studioUrl?: (() => string) | undefined;
   readonly onRefused?: OnRefused | undefined;
-  /** A hold has refused a synchronous call. */
+  /** Called when a hold refuses a synchronous call. */
   readonly onRefusedByHold?: (() => void) | undefined;
-  /** An invocation of this machine's service has ended. */
+  /** Called when an invocation of this machine's service ends. */
   readonly onSettled?: (record: InvocationRecord, isAccepted: boolean) => void;
 }
 
@@ -95,7 +95,7 @@ export interface SpaceControl {
   readonly failureTriggers: FailureTriggers;
   readonly apiKeys: ApiKeys;
   readonly batches: BatchWriter;
-  /** The budgets and the promised work. */
+  /** Measures the use of the budgets and the backlog of accepted work. */
   readonly readings: () => Promise<readonly Readings[]>;
   /** Whether the machine has records, handlers or failures of its calls that no controller has taken yet. */
   readonly owesController: () => boolean;
@@ -109,7 +109,10 @@ export interface SpaceControl {
   readonly stopSchedules: () => Promise<void>;
 }
 
-/** Makes the tables copies of the controller's. A machine that is the controller already leads them first. */
+/**
+ * A service that keeps the tables in sync with the controller. If this machine is already the controller, it
+ * leads them first.
+ */
 export const following = (
   { machines }: Pick<ControlCluster, 'machines'>,
   tables: readonly Pick<Copied, 'follow'>[],
@@ -189,7 +192,7 @@ function makeRunServices(
   return { responses, invocations, runs, placed };
 }
 
-/** Touches neither the store nor the other machines, until a list is started. */
+/** Creates the services. Nothing touches the store or the other machines until a list is started. */
 export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const { cluster, endpoints, cipher, settings, timers } = deps;
   const [queueing, scheduling] = [new AbortController(), new AbortController()];

@@ -89,7 +89,8 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
       const detail = `This server has ${SHARED_SPACES_MAX.toLocaleString('en')} shared spaces. Delete some.`;
       throw new StoreRefusal({ type: 'space-full', limit: 'spaces', detail });
     }
-    // Requests find the space before it is stored, and its creator must not be a stranger to it then.
+    // Set the holder now. Requests can find the space before it is stored, and its creator must have access
+    // then.
     const space = this.#add({ name, kind: 'shared', holder: fields.holder });
     try {
       await space.update(fields);
@@ -105,7 +106,10 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
     this.#notify();
   }
 
-  /** The spaces are gone once that is durable. If removing their data fails, it is retried later. */
+  /**
+   * Deletes spaces. They are gone once the deletion mark is durable. If removing their data fails, it is
+   * retried.
+   */
   async delete(spaces: readonly Space[]): Promise<void> {
     const marked: Space[] = [];
     const outcomes = await Promise.allSettled(
@@ -127,16 +131,15 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
     this.delete([...this.#byName.values()].filter((space) => space !== this.main));
 
   /**
-   * A personal space is abandoned when the last invited person in it has left. Its work stays for the owner
-   * until the class closes. It goes immediately if it is empty, or if joining and leaving has piled up too
-   * many.
+   * A personal space is abandoned when its last invited person leaves. Its work is kept for the owner until
+   * the class closes. It is deleted immediately if it is empty, or if there are too many abandoned spaces.
    */
   readonly onPersonLeft = async ({ person, name }: PersonDetail): Promise<void> => {
     const isJoined = ({ record }: Space): boolean =>
       record.holder === person || record.people.includes(person);
     const joined = this.#personal().filter(isJoined);
     const usageOf = await this.#cluster.client.usageOfAll(joined.map(({ record }) => record.id));
-    // Only now, because people may have been added or spaces deleted while storage was asked.
+    // List them again, because people may have been added or spaces deleted while waiting for storage.
     const personal = this.#personal();
     const abandoned = personal.filter(({ record }) =>
       this.peopleOf(record).every((id) => this.#people.find(id)?.role === 'owner'),
@@ -147,7 +150,8 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
       return functions + keys === 0 || abandoned.length > ABANDONED_SPACES_MAX;
     });
     if (unwanted.length > 0) await this.delete(unwanted);
-    // The holder's name went with the sign-in, and nothing else tells the owner whose work this is.
+    // Keep the name as the title. It is deleted with the sign-in, and the owner has no other way to tell
+    // whose work this is.
     const own = personal.find(({ record }) => record.holder === person);
     if (own !== undefined && own.record.title === undefined && !unwanted.includes(own))
       await own.update({ title: name }).catch(ignoreRefusal);

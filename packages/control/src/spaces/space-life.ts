@@ -1,6 +1,6 @@
 /**
- * The life of one space. Its services are made at their first use, so a space that nobody opens costs only
- * its record. A subclass makes them, and has what lies outside the store.
+ * The life cycle of one space. Its services are created on first use, so a space that nobody opens costs only
+ * its record. A subclass creates the services, and manages the data outside the store.
  */
 import { oneAtATime } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
@@ -104,7 +104,10 @@ export abstract class SpaceLife<Services> {
     }
   }
 
-  /** After a restart, starts `main`, and a space with triggers, API keys, interrupted runs or a copy. */
+  /**
+   * After a restart, starts `main`, and any space with triggers, API keys, interrupted runs or an interrupted
+   * batch.
+   */
   async resume(): Promise<void> {
     if (
       this.#record.kind === 'main' ||

@@ -1,5 +1,6 @@
 /**
- * Reads the budgets and the promised work of one space's services. It costs what is queued or overdue.
+ * Measures the budgets and the backlog of one space's services. The cost is proportional to the queued and
+ * overdue work.
  */
 import { type Backlog, fullestOf, type Readings, type Usage } from '@stormglass/contract';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -9,7 +10,7 @@ import type { NoteRuns } from '../triggers/note-runs.ts';
 import type { Schedules } from '../triggers/schedules.ts';
 import type { Holds } from '../runs/holds.ts';
 
-/** A timer may take this long without being overdue. */
+/** A timer may be this late without counting as overdue. */
 const GRACE_MS = 1_000;
 const OVERDUE_COUNTED_MAX = 10_000;
 

@@ -103,7 +103,10 @@ export const TABLES = {
   solutions: optimistic('solutions/', 'Solutions', storedSolution),
 };
 
-/** The records that no `Table` keeps: they are too many for memory, or are read only at a start. */
+/**
+ * The records that are not kept in a `Table`, because there are too many for memory or they are read only at
+ * startup.
+ */
 export const RECORDS = {
   accepted: { prefix: 'accepted/', schema: acceptedInvocation },
   suspended: { prefix: 'suspended/', schema: acceptedInvocation },
@@ -131,8 +134,8 @@ export const RECORDS = {
   exclusiveProjects: { prefix: 'exclusive-projects', schema: exclusiveRecord },
   forgetIntent: { prefix: 'forgetting', schema: forgetIntent },
   batchIntent: { prefix: 'copy', schema: batchIntent },
-  // These have no codec. A former name and a retried run have an id as text, a due time its run's line, and
-  // the others one byte.
+  // These records have no codec. `formerNames` and `retried` store an id as text, `suspendedDue` stores the
+  // run's line, and the others store one byte.
   retried: { prefix: 'retried/' },
   cancelledFailures: { prefix: 'cancelled-failure/' },
   dismissed: { prefix: 'dismissed/' },
@@ -145,7 +148,8 @@ export const RECORDS = {
   suspendedIndexed: { prefix: 'indexed-suspended' },
   runNames: { prefix: 'run-name/' },
   programUsers: { prefix: 'program-user/' },
-  // Only a cluster has these two. A blob has its size as text, and a piece the bytes from its offset on.
+  // Only a cluster has these two. A blob record stores the size as text, and a piece stores the bytes at its
+  // offset.
   blobs: { prefix: 'blob/' },
   blobPieces: { prefix: 'blob-piece/' },
 } as const;

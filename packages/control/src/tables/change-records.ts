@@ -6,7 +6,7 @@ import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import { triggerRecord } from './trigger-record.ts';
 
-/** A forgetting whose keys are deleted, and whose runs are being erased. */
+/** A request to forget data, after its keys have been deleted and while its runs are being erased. */
 export const forgetIntent = z.object({
   keys: z.array(z.string()).readonly(),
   prefixes: z.array(z.string()).readonly(),
@@ -23,7 +23,7 @@ export const renameIntent = z.object({
 });
 export type Rename = z.infer<typeof renameIntent>;
 
-/** Before its write a change is known by the digest of its content, and afterwards by its etag. */
+/** A change is identified by the digest of its content before it is written, and by its ETag afterwards. */
 const change = z.object({
   name: z.string(),
   digest: z.string().optional(),
@@ -42,7 +42,7 @@ const keyChange = change.extend({
 });
 export type KeyChange = z.infer<typeof keyChange>;
 
-/** The release before reads and writes the intent of a copy too, without the optional fields. */
+/** The previous release also reads and writes this record for copies, without the optional fields. */
 export const batchIntent = z.object({
   /** The DAG that is saved last, if there is one. */
   dag: z.string().default(''),
@@ -53,7 +53,10 @@ export const batchIntent = z.object({
   keys: z.array(keyChange).readonly(),
   /** One of the triggers. They are saved last and atomically, so they never need undoing. */
   trigger: change.optional(),
-  /** A deploy continues after its triggers, and lists them here instead. One without a digest is deleted. */
+  /**
+   * A deploy has more steps after its triggers, so it lists them here instead. An entry without a digest is a
+   * deletion.
+   */
   triggers: z.array(change.extend({ before: triggerRecord.optional() })).optional(),
   /** The definitions that a deploy deletes, in that order. */
   deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),
@@ -63,10 +66,10 @@ export type Intent = z.infer<typeof batchIntent>;
 /** A name such as `functions/charge` → the project that has deployed it last. */
 export const projectsRecord = z.map(z.string(), z.string());
 
-/** Each exclusive project → the names of its last deploy. Another project may have deployed one first. */
+/** Each exclusive project → the names in its last deploy. Another project may have deployed a name first. */
 export const exclusiveRecord = z.map(z.string(), z.array(z.string()));
 
-/** Without `before` the name was free. The archive has the version. */
+/** Without `before`, the name was free. Otherwise the referenced version is in the archive. */
 const definitions = z.array(
   z.object({
     name: z.string(),
@@ -79,9 +82,9 @@ const indexes = z
   .readonly();
 
 export const deployRecord = z.object({
-  /** Those that the project has declared last, also in a deploy that changed nothing else. */
+  /** The indexes that the project last declared, even in a deploy that changed nothing else. */
   indexes: indexes.optional(),
-  /** Those that the functions before this deploy had. */
+  /** The indexes that the functions had before this deploy. */
   indexesBefore: indexes.optional(),
   project: z.string().optional(),
   /** As in the bundle. */

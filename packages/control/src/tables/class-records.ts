@@ -19,7 +19,7 @@ export const signInRecord = z.object({
   tokenTag: z.string().optional(),
   /** Present while the person has a personal link, which is derived from this and the token. */
   linkSeed: z.string().optional(),
-  /** The key of the named token with which the cookie was got. The sign-in ends with that token. */
+  /** The key of the named token that was used to get the cookie. The sign-in ends when that token does. */
   token: z.string().optional(),
   tokenRole: z.enum(['read', 'operate', 'deploy']).optional(),
 });
@@ -73,7 +73,7 @@ const storedVector = z.record(z.string(), z.number());
 
 const tapRecord = z.object({
   person: z.string(),
-  /** Counts the runs that have failed for good. After each, a tap needs a new idempotency key. */
+  /** Counts the runs that have failed permanently. After each failure, a tap needs a new idempotency key. */
   failures: z.number(),
   status: z.enum(['waiting', 'counted', 'lost', 'unjudged', 'failed']),
   invocation: z.string().optional(),
@@ -91,7 +91,7 @@ const tapRecord = z.object({
 export type TapRecord = z.infer<typeof tapRecord>;
 
 export const roundRecord = z.object({
-  /** Begins the idempotency keys of its runs. */
+  /** The prefix of the idempotency keys of the round's runs. */
   id: z.string(),
   round: z.number(),
   status: z.enum(['open', 'closed']),
@@ -99,7 +99,7 @@ export const roundRecord = z.object({
   key: z.string(),
   consistency: z.enum(allLevels),
   repair: z.string().optional(),
-  /** The draft that its runs bring, as in an accepted invocation. */
+  /** The draft that the round's runs execute, in the same format as in an accepted invocation. */
   definitions: storedDefinitions.optional(),
   draft: z.object({ sent: z.string(), details: z.string() }).optional(),
   stockBefore: z.number(),

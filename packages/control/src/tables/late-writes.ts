@@ -1,6 +1,6 @@
 /**
- * Writes the changes of an optimistic table, which are visible already. Changes made during a write share the
- * next one. A failed write is logged, and repeated until the scope ends.
+ * Writes the changes of an optimistic table, which are already visible. Changes made during a write are
+ * batched into the next write. A failed write is logged, and retried until the scope ends.
  */
 import { oneAtATime } from '@stormglass/core';
 import type { Store } from '@stormglass/runtime';
@@ -76,7 +76,8 @@ export class LateWrites {
         warn(error, `changes in ${prefix} cannot be stored: a restart would lose them`);
       this.#isFailing = true;
       for (const key of keys) this.#dirty.add(key);
-      // Removals need no room, and a revoked cookie must not return with a restart.
+      // Still try the removals. They need no free space, and a revoked cookie must not become valid after a
+      // restart.
       const revoked = removed.filter((key) => !has(this.#moves.get(key) ?? key));
       if (revoked.length > 0) await store.remove(revoked.map(prefixed)).catch(() => undefined);
       if (!this.#isRetrying) void this.#retry();

@@ -6,7 +6,7 @@ import * as z from 'zod';
 import { failureNotice } from '../protocol/accepted-records.ts';
 import { targetReference } from './trigger-record.ts';
 
-/** The name is the one at the key's creation. */
+/** `name` is the name at the time the API key was created. */
 const references = z.array(z.object({ id: z.string(), name: z.string() }));
 
 export const apiKeyRecord = z.object({
@@ -18,7 +18,7 @@ export const apiKeyRecord = z.object({
   functions: references,
   /** SHA-256 of the secret, which is enough for HTTP endpoints. */
   digest: z.instanceof(Uint8Array),
-  /** The secret, which the check of a signature needs. */
+  /** The encrypted secret, which is needed to verify signatures. */
   encrypted: z.instanceof(Uint8Array),
 });
 export type ApiKey = z.infer<typeof apiKeyRecord>;
@@ -51,12 +51,14 @@ export const holdRecord = z.object({
   target: targetReference.optional(),
   /** Milliseconds since 1970. */
   sinceMs: z.number(),
-  /** The DAG was only put on hold together with the function of its name, and nobody has named it since. */
+  /**
+   * Whether the DAG was put on hold only together with the function of the same name, and never explicitly.
+   */
   isWithFunction: z.boolean().optional(),
 });
 export type Hold = z.infer<typeof holdRecord>;
 
-/** How far a schedule has come. Stored under its trigger's id. */
+/** The progress of a schedule. Stored under its trigger's id. */
 export const markSchema = z.object({
   /** The last due time that has run or was skipped. */
   dueMs: z.number(),
@@ -64,18 +66,20 @@ export const markSchema = z.object({
   dueAfterMs: z.number(),
   /** The schedule's last run. */
   invocation: z.string().optional(),
-  /** The schedule has gone through every time from after this one to `dueMs`. By default `dueAfterMs`. */
+  /** The schedule has handled every due time after this time, up to `dueMs`. Defaults to `dueAfterMs`. */
   sinceMs: z.number().optional(),
-  /** The spans that it had gone through before it left them for a jump of the clock or a downtime. */
+  /** Earlier handled spans, which ended with a clock jump or downtime. */
   earlier: z.array(z.object({ sinceMs: z.number(), dueMs: z.number() })).optional(),
 });
 export type Mark = z.infer<typeof markSchema>;
 
-/** How far a failure trigger has reported one group. Stored under the trigger's id and the group's. */
+/** A failure trigger's progress in reporting one group. Stored under the trigger's id and the group's id. */
 export const notifiedGroup = z.object({
-  /** The newest failure that no run has reported. Its `count` is that of all those. */
+  /**
+   * The newest failure that no run has reported yet. Its `count` is the number of all unreported failures.
+   */
   untold: failureNotice.omit({ triggers: true }).optional(),
-  /** When the first of them was taken, in milliseconds since 1970. */
+  /** When the first unreported failure was received, in milliseconds since 1970. */
   sinceMs: z.number(),
   /** The trigger's last run for the group, and when that was accepted. */
   last: z.object({ invocation: z.string(), atMs: z.number() }).optional(),
@@ -117,6 +121,6 @@ export const eraRecord = z.object({
   sinceMs: z.number(),
   /** The era is a cluster's generation, and its session tokens have a time. */
   isTimed: z.boolean().optional(),
-  /** In a timed era that is over: the engine had no later write. */
+  /** For a timed era that has ended: the database had no write after this time. */
   untilMs: z.number().optional(),
 });

@@ -1,9 +1,9 @@
 /**
  * Keeps the machines' copies of a table equal to the controller's records.
  *
- * A machine fetches the whole table when it starts. The controller then sends each change, and repeats it
- * until the machine has answered or ended, so a broken link loses nothing. A machine fetches the table again
- * when a change does not follow its version, as the first one of a new controller does not.
+ * A machine fetches the whole table when it starts. The controller then sends each change, and resends it
+ * until the machine acknowledges it or leaves, so a broken link loses nothing. A machine fetches the table
+ * again when a change does not directly follow its version, as happens with a new controller's first change.
  */
 import { type MachineId, must } from '@stormglass/core';
 import { CONTROLLER, type MachineView } from '@stormglass/runtime';
@@ -28,7 +28,7 @@ export class Replication {
   readonly #topics: ReturnType<typeof topicsOfTable>;
   readonly #records: Records;
   #version: Version = { term: -1, count: 0 };
-  /** Set from the time at which this machine leads. */
+  /** Set once this machine becomes the leader. */
   #term: AbortSignal | undefined;
   /** The machines that have asked for the table in this term. */
   readonly #fetchers = new Set<string>();
@@ -41,8 +41,8 @@ export class Replication {
   }
 
   /**
-   * Tries until the first copy is applied. The machine answers the controller for as long as its links are
-   * open, because a change waits for every member.
+   * Retries until the first copy is applied. The machine keeps acknowledging changes for as long as its links
+   * are open, because a change waits for every member.
    */
   async follow(signal: AbortSignal): Promise<void> {
     this.#machines.calls.serve(this.#topics.change, (update, from) => this.#take(update, from));
@@ -55,7 +55,7 @@ export class Replication {
     });
   }
 
-  /** Call this in the turn in which the table takes the store's records. */
+  /** Call this synchronously with loading the store's records into the table. */
   lead(signal: AbortSignal): void {
     const holder = must(this.#machines.view().holders.get(CONTROLLER), 'this is the controller');
     this.#version = { term: holder.term, count: 0 };
@@ -71,7 +71,8 @@ export class Replication {
   async publish(changes: StoredChanges): Promise<void> {
     this.#version = { term: this.#version.term, count: this.#version.count + 1 };
     const update = { ...this.#version, changes };
-    // One that joins may lack a link for long, and gets these changes with its first copy.
+    // Skip a joining machine that has not fetched yet. It may have no link for a long time, and its first
+    // fetch includes these changes.
     const followers = this.#machines
       .view()
       .machines.filter(
@@ -93,7 +94,7 @@ export class Replication {
       if (!members.some((member) => member.id === id && member.incarnation === incarnation))
         return true;
       const hasIt = await machines.calls.call(id, this.#topics.change, update);
-      // This machine's copy is this object, if it has one, and no link to it can break.
+      // Never retry for this machine: its copy is this object, and a local call cannot be lost.
       return hasIt === true || id === machines.self ? true : undefined;
     });
   }

@@ -1,8 +1,8 @@
 /**
  * A small set of records under one prefix of a space's own store, which services read from memory.
  *
- * Only the controller saves. A table of `main` may have a copy on every machine. The controller's is the
- * same object that was its machine's copy.
+ * Only the controller saves. A table of `main` may have a copy on every machine. When a machine becomes the
+ * controller, the same object changes from a copy into the original.
  */
 import {
   assert,
@@ -21,22 +21,22 @@ import type { StoredChanges } from '../protocol/table-topics.ts';
 import { LateWrites } from './late-writes.ts';
 import { Replication } from './replication.ts';
 
-/** As long as a request waits for a controller. */
+/** The same as the time that a request waits for a controller. */
 const CURRENT_WAIT_MS = 10_000;
 
 export type TableCluster = Pick<ControlCluster, 'ports' | 'space' | 'ownStore' | 'machines'>;
 
 export interface TableDefinition<T> {
-  /** Begins the store's keys, so it never changes. */
+  /** The prefix of the store's keys. It must never change. */
   readonly prefix: string;
-  /** Begins a sentence, such as `Secrets`. */
+  /** The subject of messages about the table, such as `Secrets`. */
   readonly title: string;
   readonly schema: z.ZodType<T>;
   /** The table's name in the peers' topics. If absent, the machines have no copies. */
   readonly copiedAs?: string;
   /**
-   * Whether a change is visible before it is durable. The disk cannot refuse such a change, because a full
-   * disk must neither lock out the operator nor stop a class. Such a table has no copies.
+   * Whether a change is visible before it is durable. Such a change never fails, because a full disk must
+   * neither lock out the operator nor stop a class. An optimistic table has no copies.
    */
   readonly isOptimistic?: boolean;
   /** Restores the order of insertion, which the store does not keep. */
@@ -106,11 +106,12 @@ export class Table<T> {
       stored.map(({ key, bytes }) => [key.slice(prefix.length), bytes]),
       true,
     );
-    // The last controller may have saved a change that it did not live to publish.
+    // Publish an empty change, because the last controller may have saved a change and died before publishing
+    // it.
     this.#inTurn(async () => this.#replication?.publish([])).catch(this.#warnOfCopies);
   }
 
-  /** Whether the table has every change that was answered. Once true, it stays true. */
+  /** Whether the table has every acknowledged change. Once true, it stays true. */
   get isCurrent(): boolean {
     return this.#isCurrent;
   }
@@ -160,9 +161,9 @@ export class Table<T> {
   }
 
   /**
-   * Saves the changes together, and resolves when each machine has applied them or has ended. After a
-   * failure nothing has changed.
-   * @param decide runs when the earlier changes are over, so what it reads in the table still holds
+   * Saves the changes atomically, and resolves when each machine has applied them or has left. On failure,
+   * nothing has changed.
+   * @param decide runs after all earlier changes have finished, so what it reads from the table stays valid
    */
   change(
     decide: () => Result<TableChanges<T>> | Promise<Result<TableChanges<T>>>,
@@ -198,7 +199,7 @@ export class Table<T> {
     return this.#write([[key, record]]);
   }
 
-  /** Removes records in the way in which {@link set} saves one. */
+  /** Removes records, with the same guarantees as {@link set}. */
   delete(keys: string | readonly string[]): Promise<void> {
     const known = [keys].flat().filter((key) => this.#records.has(key));
     return known.length > 0
@@ -250,7 +251,7 @@ export class Table<T> {
     const { prefix } = this.#definition;
     const saved = changes.flatMap(([key, bytes]) => (bytes ? { key: prefix + key, bytes } : []));
     const removed = changes.flatMap(([key, bytes]) => (bytes ? [] : prefix + key));
-    // A removal needs no room, so a full disk keeps nobody from revoking a key.
+    // A removal needs no free space, so a key can be revoked even when the disk is full.
     await (saved.length === 0 ? ownStore.remove(removed) : ownStore.save(saved, removed));
     this.#apply(changes, false);
   }
@@ -286,7 +287,7 @@ export class Table<T> {
       try {
         listener();
       } catch (error) {
-        // The change is durable by now, and the other machines must get it.
+        // Only warn. The change is already durable, and must still reach the other machines.
         this.#cluster.ports.warn(error, `a listener of ${this.#name} has failed`);
       }
     }

@@ -5,7 +5,7 @@ import { triggerDetail } from '@stormglass/contract';
 import { allLevels, type TriggerSettings } from '@stormglass/core';
 import * as z from 'zod';
 
-/** The id finds the function or DAG after a rename. The name is the one that it had at the save. */
+/** The id finds the function or DAG after a rename. `name` is its name at the time of the save. */
 export const targetReference = z.object({
   kind: z.enum(['dag', 'function']),
   id: z.string(),
@@ -28,7 +28,7 @@ export const triggerRecord = z.object({
   nonce: z.string(),
   /** Milliseconds since 1970. */
   savedAtMs: z.number(),
-  /** When the schedule was last set or enabled. Earlier due times of a repeating one do not count. */
+  /** When the schedule was last set or enabled. A repeating schedule ignores earlier due times. */
   dueAfterMs: z.number().optional(),
   target: targetReference,
   http: triggerDetail.shape.http,

@@ -1,6 +1,6 @@
 /**
- * A clock that only its test moves. Unlike the kit's `TestClock` it can jump, go back and show its timers, and
- * the work between timers continues by itself.
+ * A clock that only its test moves. Unlike the kit's `TestClock`, it can jump, go back and list its timers,
+ * and work between timers runs without the clock's help.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { MemoryClock } from '../memory/memory-server.ts';
@@ -44,7 +44,7 @@ export class ManualClock implements MemoryClock {
     return Array.from(this.#timers.values(), ({ delayMs }) => delayMs);
   }
 
-  /** Jumps ahead, wakes the timers that are due, and lets the work behind them begin. */
+  /** Jumps ahead, fires the timers that are due, and lets the work that waited for them start. */
   readonly advance = async (ms: number): Promise<void> => {
     await untilIdle();
     this.#aheadMs += ms;
@@ -52,7 +52,7 @@ export class ManualClock implements MemoryClock {
     await untilIdle();
   };
 
-  /** Sets the time, also back, and wakes no timer. */
+  /** Sets the time, forwards or backwards, without firing any timer. */
   set(nowMs: number): void {
     this.#aheadMs = nowMs - this.#baseMs();
   }

@@ -2,7 +2,7 @@ import { deserialize, serialize } from 'node:v8';
 import { TurnQueue } from '@stormglass/runtime';
 import type { ControlPorts } from '../ports/ports.ts';
 
-/** Ports whose timers end when the test says so. */
+/** Ports whose timers fire only when the test says so. */
 export function makeTestPorts() {
   const waiting = new Set<() => void>();
   const warnings: string[] = [];
@@ -15,7 +15,7 @@ export function makeTestPorts() {
     decode: (bytes) => parse(deserialize(bytes)),
   });
   const warn = (_error: unknown, message: string): void => void warnings.push(message);
-  /** Ends the timers that are set, and lets the work behind them run. */
+  /** Fires all pending timers, and lets the work that waited for them run. */
   const endTimers = async (): Promise<void> => {
     const due = [...waiting];
     waiting.clear();

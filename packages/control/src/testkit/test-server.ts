@@ -1,5 +1,6 @@
 /**
- * The server in memory for this package's tests. Its functions are a script, and its roles' time stands still.
+ * The in-memory server for this package's tests. Its functions are scripted, and its roles' clock does not
+ * advance.
  */
 import type { FunctionHost, Random } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -14,7 +15,7 @@ export const hostOf = (start: FunctionHost['start']): FunctionHost => ({
   close: () => undefined,
 });
 
-/** The host takes the place of the source. */
+/** Registers a function with dummy source. The test's host decides what it does. */
 export function putFunction(catalog: Catalog, name: string, parameters: readonly string[] = []) {
   const source = 'export default () => 1';
   return catalog.putFunction({

@@ -1,6 +1,7 @@
 /**
- * The API keys of a space. Each lists the ids of its triggers and functions, so it follows a rename and never
- * opens something else that takes a name later. On a machine of a cluster this is a copy, which only reads.
+ * The API keys of a space. Each key lists its triggers and functions by id, so it follows a rename and never
+ * grants access to something else that later takes the name. On a cluster's other machines, this is a
+ * read-only copy.
  */
 import type { ApiKeyBody, ApiKeyDetail } from '@stormglass/contract';
 import type { ValueCipher } from '../ports/cipher.ts';
@@ -24,13 +25,13 @@ import { triggerNotFound, type Triggers } from './triggers.ts';
 /** Twenty capitals and digits, like an access key id of AWS. */
 const newKeyId = (random: Random): string => `SGAK${randomHex(random, 8).toUpperCase()}`;
 
-/** Hexadecimal, so that a double click selects it whole and no shell reads anything into it. */
+/** Hexadecimal, so that a double click selects all of it and shells do not interpret it. */
 const newSecret = (random: Random): string => `sgk_${randomHex(random, 24)}`;
 
-/** Judges by the form, so that revoked secrets and those of other spaces count too. */
+/** Checks only the format, so that revoked secrets and secrets of other spaces match too. */
 export const isApiKeySecret = (text: string): boolean => /^sgk_[\da-f]{48}$/u.test(text);
 
-/** The start of a digest finds the key; the whole is then compared in constant time. */
+/** The key is looked up by a prefix of its digest. The whole digest is then compared in constant time. */
 const indexOf = (digest: Uint8Array): string => base64Of(digest.subarray(0, 12));
 
 interface ApiKeysDependencies {
@@ -63,7 +64,7 @@ export class ApiKeys {
     if (this.#table.size > 0) await this.#deps.endpoints.reopen();
   }
 
-  /** False for a copy that has not had the controller's API keys yet. */
+  /** False until this copy has received the controller's API keys. */
   get isCurrent(): boolean {
     return this.#table.isCurrent;
   }

@@ -22,7 +22,7 @@ export interface Targets {
   readonly dag: (name: string) => DagDraft | undefined;
 }
 
-/** Every machine keeps all triggers in memory. */
+/** Limited, because every machine keeps all triggers in memory. */
 const ARGUMENTS_LENGTH_MAX = 256 * 1024;
 
 const invalid = (what: string): Failure => ({
@@ -36,7 +36,7 @@ const unexpected = (field: string, expected: string, came: unknown): Failure =>
 const mapValues = (record: object, change: (value: unknown) => unknown): object =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));
 
-/** As `readBody` gives them to an invocation. */
+/** Encodes parameters in the form in which `readBody` passes them to an invocation. */
 const encoded = (parameters: unknown): object =>
   mapValues(isRecord(parameters) ? parameters : {}, (value) =>
     isReference(value) ? value : JSON.stringify(value),
@@ -67,7 +67,7 @@ function httpFailure({
       );
 }
 
-/** The caller of the trigger may bring the other values, so no parameter is required here. */
+/** Makes every parameter optional, because the trigger's caller may supply the remaining values. */
 const withoutRequired = (draft: FunctionDraft) => ({
   ...draft,
   version: 0,
@@ -113,7 +113,7 @@ function checkDag(name: string, args: object, targets: Targets): Result<string> 
   return bound.ok ? succeed(found.name) : bound;
 }
 
-/** Succeeds with the target under its current name. A schedule is not looked into. */
+/** Validates a trigger, and returns its target under its current name. Does not validate the schedule. */
 export function checkTrigger(
   body: NamedBody,
   targets: Targets,

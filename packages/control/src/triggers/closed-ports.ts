@@ -11,7 +11,7 @@ import {
 } from '@stormglass/core';
 import type { OpenPorts, Port } from './open-ports.ts';
 
-/** One value goes to all ports of its name in a sub-DAG, so a port there may be both. */
+/** Both can be true, because one value goes to all ports of the same name in a sub-DAG. */
 interface Need {
   readonly hasValue: boolean;
   readonly lacksValue: boolean;
@@ -33,13 +33,13 @@ function findNeed(planned: PlannedNode, port: string): Need {
     };
   }
   if (node.wait !== undefined) return { hasValue: port === 'until', lacksValue: false };
-  // A handler's event is the request, also where the handler can do without one.
+  // A handler's event is the request, so it always comes from the caller, even if the parameter is optional.
   const lacksValue =
     parameterOf(planned, port)?.required === true || eventFunctionOf(planned, port) !== undefined;
   return { hasValue: !lacksValue, lacksValue };
 }
 
-/** Remembered, since many nodes may run one sub-DAG, and each request asks. */
+/** Cached, because many nodes may run the same sub-DAG and every request needs this. */
 function needOf(planned: PlannedNode, port: string): Need {
   const known = needs.get(planned) ?? new Map<string, Need>();
   const need = known.get(port) ?? findNeed(planned, port);
@@ -47,7 +47,7 @@ function needOf(planned: PlannedNode, port: string): Need {
   return need;
 }
 
-/** As `open` names it. */
+/** The port's name in the form that `open` uses. */
 export const nameOfPort = ({ node, name }: Pick<Port, 'node' | 'name'>): string =>
   `${node}.${name}`;
 
@@ -59,7 +59,7 @@ export const isOfEndpoint = ({ name }: Port, path: string): boolean =>
 export const isAmbiguous = ({ isClosed, planned, name }: Port): boolean =>
   isClosed === true && needOf(planned, name).lacksValue;
 
-/** @param path the endpoint's */
+/** @param path the endpoint's path */
 export function withClosedPorts(all: OpenPorts, path: string, opened: OpenedPorts): OpenPorts {
   if (opened === '*' || all.target.kind !== 'dag') return all;
   const isClosed = (port: Port): boolean =>

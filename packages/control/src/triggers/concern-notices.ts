@@ -1,6 +1,6 @@
 /**
- * Notifies the failure triggers of a run's concerns (docs/internals/runs.md#concerns). A concern counts as
- * notified in one write with its notice, so a crash neither loses nor repeats one.
+ * Notifies the failure triggers of a run's concerns (docs/internals/runs.md#concerns). A concern is marked as
+ * notified in the same write that saves its notice, so a crash neither loses nor duplicates a notice.
  */
 import { backOffMs, type InvocationId } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
@@ -18,7 +18,10 @@ interface ConcernNoticesDependencies {
   readonly onBug: (error: unknown) => void;
 }
 
-/** A next round often repeats a request immediately, and nobody should be woken for that. */
+/**
+ * The delay before notifying. The run's next round often repeats the request immediately, which withdraws the
+ * concern, and nobody should be alerted for that.
+ */
 const WITHDRAWAL_MS = 3_000;
 
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 100, 60_000);
@@ -49,7 +52,9 @@ export class ConcernNotices {
     repeat(scope, () => findUnnotified().catch(ignoreRefusal), pauseMsAfter).catch(onBug);
   }
 
-  /** Tells at the run's end. A run that continues has a moment to withdraw a `repeated-request`. */
+  /**
+   * Notifies when the run ends. If it keeps running, notifies of a `repeated-request` after `WITHDRAWAL_MS`.
+   */
   #tellSoon(scope: Scope, id: InvocationId): void {
     const { runs, onBug } = this.#deps;
     if (scope.signal.aborted) return;
@@ -77,11 +82,11 @@ export class ConcernNotices {
       .catch(onBug);
   }
 
-  /** `undefined` asks for another try. */
+  /** Saves and delivers the notices that are due. Returns `undefined` to request a retry. */
   async #tell(id: InvocationId, awaitsEnd: boolean): Promise<true | undefined> {
     const { concerns, notices } = this.#deps.invocations.accepted;
     const run = await this.#deps.runs.find(id);
-    // Its record was lost with its machine, or has been forgotten.
+    // The run's record was lost with its machine, or has been forgotten.
     if (run === undefined) return true;
     if (awaitsEnd && !hasRunEnded(run)) return undefined;
     const noticeOf = await this.#noticesFor(run);
@@ -99,7 +104,10 @@ export class ConcernNotices {
     return true;
   }
 
-  /** A failure trigger's run must not start it again. A missed resume counts unless its run has failed. */
+  /**
+   * Returns a function that makes the notice for a concern. A failure trigger's own run gets no notices, so
+   * that it cannot start the trigger again. A missed resume gets a notice unless its run has failed.
+   */
   async #noticesFor(run: RunRecord): Promise<(concern: Concern) => SavedNotice | undefined> {
     const { invocations, runs, isFailureTrigger } = this.#deps;
     const { firstRun, handles } = run.related ?? {};

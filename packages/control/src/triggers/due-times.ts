@@ -10,7 +10,9 @@ import type * as Croner from 'croner';
 export interface DueTimes {
   /** Set if the schedule is due only once. */
   readonly onlyMs?: number;
-  /** It names no times of day, so it continues immediately when the clock is set back. */
+  /**
+   * Whether the schedule has no fixed times of day. It then continues immediately when the clock is set back.
+   */
   readonly isInterval?: boolean;
   /** The first due time after `ms`, if there is one. */
   readonly after: (ms: number) => number | undefined;
@@ -18,7 +20,7 @@ export interface DueTimes {
   readonly upTo: (ms: number) => number | undefined;
 }
 
-/** Later times have no year of four digits. */
+/** The last time with a four-digit year. */
 const TIME_MS_MAX = startOfYearMs(10_000) - 1;
 
 const invalid = (field: string, detail: string): Result<never> =>
@@ -51,10 +53,14 @@ function isTimeZone(timeZone: string): boolean {
   }
 }
 
-/** Node also takes other names of three letters, and guesses: `BST` is Bangladesh to it. */
+/**
+ * The valid three-letter zone names. Node accepts others too, but guesses: it takes `BST` to mean Bangladesh.
+ */
 const SHORT_IANA_NAMES = /^(?:utc|uct|gmt|[cemw]et|[ehm]st|prc|ro[ck])$/iu;
 
-/** Only for a schedule that is being saved. One that is stored stays due as it was. */
+/**
+ * Refuses an ambiguous zone abbreviation. Applies only when saving, so a stored schedule keeps its due times.
+ */
 export function ambiguousZoneOf(schedule: ScheduleTrigger): Failure | undefined {
   const timezone = ('cron' in schedule && schedule.timezone) || 'UTC';
   if (!/^[a-z]{3}$/iu.test(timezone) || SHORT_IANA_NAMES.test(timezone)) return undefined;
@@ -76,14 +82,15 @@ function byCron(pattern: string, timezone = 'UTC'): Result<DueTimes> {
   const wanted =
     'takes five fields (minute, hour, day, month, weekday), such as "0 7 * * 1-5"; ' +
     `got ${shown(pattern)}.`;
-  // The library would take a string with a colon for a single time.
+  // Refuse colons, because the library would parse such a string as a single date and time.
   if (!/^\s*(?:@\w+|[^\s:]+(?:\s+[^\s:]+){4})\s*$/u.test(pattern)) return invalid('cron', wanted);
   const { Cron } = must(croner, 'the schedule has been prepared');
   const [minute = '', hour = '', day = '', , weekday = ''] = pattern.trim().split(/\s+/u);
   const options = {
     timezone,
     mode: '5-part',
-    // As in Vixie cron, `30 2,14 * * *` names times of day, which a change of daylight saving time keeps.
+    // As in Vixie cron, `30 2,14 * * *` has fixed times of day, which a daylight saving change does not skip
+    // or repeat.
     fixedTimeRule: 'no-wildcard',
     // Lets `0/15` stand for `0-59/15`, as people write it for EventBridge.
     sloppyRanges: true,

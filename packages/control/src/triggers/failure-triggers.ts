@@ -2,8 +2,8 @@
  * Starts the runs of a space's failure triggers (docs/internals/runs.md#failure-triggers). Every machine
  * reports failures, and the controller counts them by trigger and group.
  *
- * One write turns saved notices into counts, and one turns a count into a run. So after a crash no failure
- * of an accepted run is left out, or counted twice.
+ * One atomic write turns saved notices into counts, and another turns a count into a run. So a crash neither
+ * loses a failure of an accepted run nor counts it twice.
  */
 import {
   errorOfFailure,
@@ -33,7 +33,7 @@ import type { Triggers } from './triggers.ts';
 
 const MINUTE_MS = 60_000;
 const RUNS_PER_MINUTE_MAX = 10;
-/** Further groups of a trigger count as one, since each keeps an error in memory. */
+/** Further groups of a trigger are merged into one, because each group keeps an error in memory. */
 const GROUPS_MAX = 1_000;
 const OTHER_GROUPS = 'other';
 const REFUSED_MS = 1_000;
@@ -51,7 +51,7 @@ interface FailureTriggersDependencies {
 
 interface Taken {
   readonly notice: FailureNotice;
-  /** The keys of the saved notices that it stands for. */
+  /** The store keys of the saved notices that were merged into this notice. */
   readonly keys: string[];
 }
 
@@ -62,15 +62,17 @@ export class FailureTriggers {
   readonly #groups: Table<NotifiedGroup>;
   /** The notices that are not counted yet, by their triggers and group. */
   readonly #taken = new Map<string, Taken>();
-  /** The keys of the notices that the start has found, or that came before it. */
+  /**
+   * The keys of the notices that were loaded at startup or arrived before it, so that none is counted twice.
+   */
   #loaded: Set<string> = new Set();
   readonly #batches = new LRUCache<string, true>({ max: 1_000 });
   /** The runs whose end a group waits for. */
   readonly #awaited = new Set<InvocationId>();
-  /** Set on the controller. It stays when the term has ended. */
+  /** Set on the controller. It stays set after the term has ended. */
   #scope: Scope | undefined;
   #working: Promise<void> | undefined;
-  /** The last piece of work that the controller has begun. */
+  /** The controller's most recent `#look`. */
   #looked: Promise<unknown> | undefined;
   #isWanted = false;
   #dueMs = Infinity;
@@ -137,7 +139,7 @@ export class FailureTriggers {
     return this.#working !== undefined && this.#scope?.signal.aborted !== false;
   }
 
-  /** Takes the errors of these runs out of what is still to be reported. Their failures still count. */
+  /** Removes the errors of these runs from the pending reports. Their failures are still counted. */
   async forgetErrors(runs: ReadonlySet<InvocationId>): Promise<void> {
     while (this.#working !== undefined) await this.#working;
     const error = JSON.stringify(
@@ -147,7 +149,7 @@ export class FailureTriggers {
       if (untold !== undefined && runs.has(untold.invocation))
         await this.#groups.set(key, { ...group, untold: { ...untold, error } });
     });
-    // No count may change meanwhile.
+    // Block other work, so that no count changes during the save.
     const saving = Promise.all(saved);
     this.#working = Promise.allSettled([saving]).then(() => {
       this.#working = undefined;
@@ -178,7 +180,9 @@ export class FailureTriggers {
     this.#taken.set(name, { notice: { ...notice, count }, keys: all });
   }
 
-  /** One piece of work is in progress at a time, so a count does not change while its run is accepted. */
+  /**
+   * Schedules work. Only one pass runs at a time, so a count does not change while its run is being accepted.
+   */
   #workSoon(): void {
     this.#isWanted = true;
     if (this.#working !== undefined || this.#taken.size + this.#groups.size === 0) return;
@@ -189,7 +193,7 @@ export class FailureTriggers {
       if (scope === undefined || scope.signal.aborted) await this.#report().catch(onBug);
       else await (this.#looked = this.#look(scope).catch(onBug));
     };
-    // In a later step, so that it never begins inside a step of the run that has failed.
+    // Defer the work, so that it never starts inside a step of the run that failed.
     this.#working = Promise.resolve()
       .then(work)
       .then(() => {
@@ -198,7 +202,10 @@ export class FailureTriggers {
       });
   }
 
-  /** Sends the failures of this machine's calls to the controller. If this one's term begins, they stay. */
+  /**
+   * Sends the failures of this machine's calls to the controller, or keeps them if this machine becomes the
+   * controller.
+   */
   async #report(): Promise<void> {
     const { cluster, invocations } = this.#deps;
     const { machines } = cluster;
@@ -207,7 +214,7 @@ export class FailureTriggers {
     if (isOwn() || this.#taken.size === 0) return;
     const taken = [...this.#taken.values()];
     this.#taken.clear();
-    // The next controller finds the notices that have a key in the store.
+    // Skip notices with a key, because the next controller finds them in the store.
     const notices = taken
       .map(({ notice, keys }) => ({ ...notice, count: notice.count - keys.length }))
       .filter(({ count }) => count > 0);
@@ -276,7 +283,10 @@ export class FailureTriggers {
     for (const { apply } of staged) apply();
   }
 
-  /** Removes the groups of triggers that are gone, and those that no longer keep a run back. */
+  /**
+   * Removes the groups of deleted or disabled triggers, and groups that have nothing to report and no recent
+   * run.
+   */
   async #forget(): Promise<void> {
     const enabled = new Set(this.#enabled().map(({ id }) => id));
     const unused: string[] = [];
@@ -288,12 +298,12 @@ export class FailureTriggers {
     await this.#groups.delete(unused);
   }
 
-  /** A time ahead is that of a clock that has been set back since. */
+  /** Whether the last run was within a minute. A time in the future means that the clock was set back. */
   #isRecent(last: NotifiedGroup['last']): boolean {
     return last !== undefined && Math.abs(this.#deps.cluster.ports.nowMs() - last.atMs) < MINUTE_MS;
   }
 
-  /** If the run has not ended, its end brings the next look. */
+  /** Whether the last run is still in progress. If so, schedules another pass for when it ends. */
   async #isInProgress(last: NotifiedGroup['last']): Promise<boolean> {
     const { invocations } = this.#deps;
     if (last === undefined) return false;
@@ -312,7 +322,10 @@ export class FailureTriggers {
     });
   }
 
-  /** Starts the runs that the trigger may have now, oldest failure first. Resolves with the next time. */
+  /**
+   * Starts the runs that the trigger's rate limit allows, oldest failure first. Resolves with the next due
+   * time.
+   */
   async #serve(trigger: Trigger, { signal }: Scope): Promise<number> {
     const { holds, cluster } = this.#deps;
     const own = () => this.#groups.entries().filter(([key]) => triggerIn(key) === trigger.id);
@@ -360,7 +373,7 @@ export class FailureTriggers {
     const notified = { sinceMs: atMs, last: { invocation: id, atMs } };
     const note = { isOfAlert: true };
     if (!bound.ok) {
-      // No caller is there to be refused, so the failure is shown as a run.
+      // There is no caller to return the error to, so record it as a failed run.
       const { kind, ...named } = trigger.target;
       const found = catalog.targetOf(makeProgram(kind, { ...named, version: 0 }, []));
       const target = found ?? { kind: 'function', name: named.name };

@@ -1,6 +1,7 @@
 /**
  * Tells the storage nodes which prefixes a space's key triggers watch. A watch is set before its trigger is
- * saved, and ends after it, so a trigger that exists misses no change, whenever the controller dies.
+ * saved and removed after it is deleted, so an existing trigger never misses a change, even if the controller
+ * dies.
  */
 import { canonicalJson, type Failure } from '@stormglass/core';
 import type { Watch } from '@stormglass/runtime';
@@ -25,7 +26,10 @@ export class KeyWatches {
     this.#deps = deps;
   }
 
-  /** Call in the turn that saves the triggers, before it does. Watches that it ends are trimmed later. */
+  /**
+   * Call under the catalog's lock, before saving the triggers. Watches that become obsolete are trimmed
+   * later.
+   */
   async add(triggers: readonly Trigger[]): Promise<Failure | undefined> {
     const added = watchesOf(triggers);
     if (added.length === 0) return undefined;
@@ -38,15 +42,15 @@ export class KeyWatches {
   }
 
   /**
-   * Sets the watches to those of the saved triggers, after the changes in progress.
-   * @param term nothing is sent once it has ended, since the space may be deleted
+   * Resets the watches to match the saved triggers, once the changes in progress have finished.
+   * @param term nothing is sent after it has ended, because the space may have been deleted
    */
   trim(term: AbortSignal): void {
     if (this.#isTrimDue) return;
     this.#isTrimDue = true;
     const { cluster, inTurn, saved } = this.#deps;
     inTurn(async () => {
-      // After a refusal, the next such note tries again.
+      // If storage refuses, the next note from an obsolete watch triggers another trim.
       if (!term.aborted) await this.#set(watchesOf(saved()));
       this.#isTrimDue = false;
     }).catch(cluster.ports.onBug);

@@ -1,9 +1,10 @@
 /**
- * Slows runs that multiply, and at last stops them. A limit on depth alone would let a run that leads to
- * three others grow to millions, so the runs that repeat a trigger or a target of their own lineage are
- * counted, for each first cause. A job that divides itself looks like a loop, and so is only slowed at first.
+ * Slows runs that multiply, and eventually stops them. A depth limit alone would let a run that starts three
+ * others grow to millions. So for each root cause, this counts the runs that repeat a trigger or a target of
+ * their own lineage. A job that splits itself into smaller jobs looks like a loop, so repeats are only slowed
+ * at first.
  *
- * The counts are only in memory. A new controller counts again, from the lineages that the queued runs have.
+ * The counts are kept only in memory. A new controller counts again, from the lineages of the queued runs.
  */
 import { type Failure, type InvocationId, segmentOfId, START_LIMITS } from '@stormglass/core';
 import type { ChangeNote, StartNote } from '@stormglass/runtime';
@@ -11,9 +12,11 @@ import { LRUCache } from 'lru-cache';
 import type { Lineage } from '../protocol/accepted-records.ts';
 import { type Scope, sleep } from '../service/repeat.ts';
 
-/** A run is needed here from its start until its notes are delivered, and the queue holds fewer. */
+/**
+ * A run's entry is needed from its start until its notes are delivered. This is more than the queue holds.
+ */
 const REMEMBERED_MAX = 50_000;
-/** The condition ends when no run has been slowed or stopped for this long, or at most twice as long. */
+/** The condition ends when no run has been slowed or stopped for between one and two times this duration. */
 const CONDITION_MS = 5 * 60_000;
 
 const ADVICE = 'Write outside the watched prefix, or start with an "at" a second or more ahead.';
@@ -26,7 +29,7 @@ const TOO_DEEP: Failure = {
 };
 
 export interface LoopSettings {
-  /** The repeats of one cause beyond which they fail. */
+  /** The number of repeats per cause beyond which further repeats fail. */
   readonly repeatsMax: number;
   /** The time between the repeats that are slowed. */
   readonly repeatPauseMs: number;
@@ -43,7 +46,7 @@ export interface Link {
 
 interface Repeats {
   readonly count: number;
-  /** The time of the last one. */
+  /** The start time assigned to the last slowed repeat. */
   readonly lastMs: number;
 }
 
@@ -67,23 +70,25 @@ export class Lineages {
     this.#nowMs = nowMs;
   }
 
-  /** Call for a run that an earlier controller has accepted, or that has waited while others were linked. */
+  /**
+   * Re-adds a run that an earlier controller accepted, or whose entry may have been evicted while it waited.
+   */
   restore(id: InvocationId, lineage: Lineage): void {
     this.#links.set(id, { lineage });
   }
 
   /**
-   * The lineage of the note's run, and whether it must wait or fail. A note counts once.
-   * @param name the trigger or the target, as a sentence names it
+   * The lineage of the note's run, and whether it must wait or fail. Each note is counted once.
+   * @param name the trigger or the target, as it appears in messages
    */
   linkOf(scope: Scope, note: StartNote | ChangeNote, name: string): Link {
     const known = this.#links.get(note.id);
     if (known !== undefined) return known;
     const { id, depth, by = '' } = note;
     const parent = this.#links.get(segmentOfId(by).run)?.lineage;
-    // A lower depth is that of a later start, or of a change from outside that the note stands for too.
+    // A lower depth means a delayed start, or that the note also represents a change from outside.
     const isChild = parent?.depth === depth - 1;
-    // The keys that one run writes have nothing to do with each other, but its starts are one job.
+    // Each key that a run writes is a separate cause, but all starts of one run are a single job.
     const cause = isChild ? parent.cause : note.kind === 'start' && depth === 1 ? by : id;
     const before = isChild ? parent.names : [];
     const isRepeat = before.includes(name);

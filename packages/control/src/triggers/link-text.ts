@@ -3,7 +3,7 @@
  */
 import { RESUME_SEGMENT } from './path-pattern.ts';
 
-/** A slash as a path has it, escaped in JSON text, or percent-encoded in another address. */
+/** Matches a slash that is plain, escaped in JSON text, or percent-encoded inside another URL. */
 const SLASH = String.raw`(?:\\*/|%(?:25)*2[Ff])`;
 const RUN_ID = String.raw`(?:i[\da-z]{13,14}|s[\da-z]{18})(?:-[\w-]{1,70})?`;
 const LINK_TO_SIGNATURE = new RegExp(
@@ -12,8 +12,8 @@ const LINK_TO_SIGNATURE = new RegExp(
 );
 
 /**
- * Masks each signature, also one that a preview has cut short. It does not ask whether a signature is right:
- * an answer that repeats its request would then confirm a guess, one character at a time.
+ * Masks every signature, including one that a preview has truncated. It does not check whether a signature is
+ * valid, because a response that echoes its request could then confirm a guess one character at a time.
  */
 export const maskLinks = (text: string): string =>
   text.includes(RESUME_SEGMENT) ? text.replaceAll(LINK_TO_SIGNATURE, '$1[masked]') : text;

@@ -1,6 +1,7 @@
 /**
- * Brings the notes of all storage nodes to their spaces, and has them removed when they have done their work.
- * Only the controller does that. It keeps nothing, since a note stays in its node until it is removed.
+ * Delivers the notes of all storage nodes to their spaces, and removes each note once it has been handled.
+ * Runs only on the controller. It stores nothing, because a note stays in its storage node until it is
+ * removed.
  */
 import { type SpaceId, spaceOf, type StorageId } from '@stormglass/core';
 import { type Note, type NoteCursor, StoreRefusal } from '@stormglass/runtime';
@@ -17,7 +18,10 @@ const REMOVED_AT_ONCE_MAX = 500;
 const spaceOfNote = (note: Note): SpaceId =>
   note.kind === 'change' ? spaceOf(note.key) : note.space;
 
-/** Returns the function that has a note removed from the node. Notes that come meanwhile go together. */
+/**
+ * Returns a function that removes a note from the node. Notes added during a removal are batched into the
+ * next.
+ */
 function removerOf({ client, ports }: ControlCluster, scope: Scope, node: StorageId) {
   const due: { readonly note: Note; readonly onRemoved?: (() => void) | undefined }[] = [];
   let isRemoving = false;
@@ -65,7 +69,7 @@ async function follow(
     hasMissed ||= failed !== undefined;
     ({ cursor } = page);
     if (!hasMissed || cursor.after !== undefined) continue;
-    // The notes that were not taken are still in the store, where a reader without a cursor begins.
+    // The undelivered notes are still in the store, so read again from the beginning, without a cursor.
     await sleep(scope, PAUSE_MS);
     cursor = undefined;
     hasMissed = false;

@@ -1,6 +1,6 @@
 /**
- * Turns the notes of one space into accepted invocations (docs/internals/commits.md#notes). A run has its
- * note's id, and so does its idempotency key, so a note that comes twice runs once.
+ * Turns the notes of one space into accepted invocations (docs/internals/commits.md#notes). The run's id and
+ * its idempotency key both come from the note's id, so a note that is delivered twice runs once.
  */
 import {
   backOffMs,
@@ -39,22 +39,22 @@ interface NoteRunsDependencies extends Omit<SignalsDependencies, 'whenTaken'> {
   readonly loops?: LoopSettings | undefined;
 }
 
-/** A test's clock stands still, so a run that was slowed would never begin. */
+/** The default for tests, whose clock does not advance, so that a slowed run would never start. */
 const WITHOUT_PAUSES: LoopSettings = {
   repeatsMax: START_LIMITS.repeatsMax,
   repeatPauseMs: 0,
   onLoop: () => undefined,
 };
 
-/** Takes a note that has done its work. */
+/** Called with a note once it has been handled. */
 type OnDone = (note: Note) => void;
 
 interface Change {
   readonly note: ChangeNote;
-  /** Its run was accepted before. */
+  /** Whether the note's run was already accepted. */
   readonly isKnown: boolean;
   readonly onDone: OnDone;
-  /** When it was taken, or the first change that it has replaced. */
+  /** When this change was received, or the first change that it replaced. */
   readonly sinceMs: number;
 }
 
@@ -68,17 +68,17 @@ const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000
 
 const turnNameOf = ({ trigger, key }: ChangeNote): string => `${trigger} ${key}`;
 
-/** A change with a cause is a run of its own, like a start. The others take turns by key. */
+/** Whether the note is serialized by key. A change with a cause is not: like a start, it gets its own run. */
 const takesTurns = (note: StartNote | ChangeNote): boolean =>
   note.kind === 'change' && note.cause === undefined;
 
-/** The bytes of memory for changes with a cause that wait for room in a space other than `main`. */
+/** The memory limit for changes with a cause that wait for room, in a space other than `main`. */
 const HELD_BYTES_MAX = 16 * 1024 * 1024;
 
 const heldBytesOf = ({ key, before = '', value = '' }: ChangeNote): number =>
   1_024 + key.length + before.length + value.length;
 
-/** The argument of a trigger with `on`. The values go in as the text that was stored. */
+/** Builds the argument for a trigger with `on`. The values are inserted as the stored JSON text. */
 function changeText(key: string, { cause, before, value, by }: ChangeNote): string {
   const members = Object.entries({ before, value, by: by && JSON.stringify(by) })
     .filter(([, text]) => text !== undefined)
@@ -92,18 +92,24 @@ export class NoteRuns {
   readonly #lineages: Lineages;
   /** By trigger and key: the newest change that waits for its turn. */
   readonly #next = new Map<string, Change & { readonly isCopy: boolean }>();
-  /** By trigger and key: the id of the note that has the turn. Its run may not be accepted yet. */
+  /** By trigger and key: the id of the note being processed. Its run may not be accepted yet. */
   readonly #current = new Map<string, string>();
-  /** The notes that wait for room, by trigger, and the starts. Only the first of a line asks again. */
+  /**
+   * Queues of notes that wait for room: one per trigger, and one for starts. Only the head of a queue
+   * retries.
+   */
   readonly #lines = new Limiter(1);
-  /** A request counts against a space's room while it is saved, also one that is then suspended. */
+  /**
+   * Serializes submissions outside `main`, because a request counts against the space's limit while it is
+   * being saved, even if it is then suspended.
+   */
   readonly #admitted: <T>(work: () => Promise<T>) => Promise<T>;
   readonly #submitting = new Set<Promise<unknown>>();
-  /** By id, when each note was taken that is being delivered. */
+  /** For each note being delivered, by id: when it was received. */
   readonly #delivering = new Map<string, number>();
   /** The ids of the changes with a cause that wait for room in this space, and their bytes. */
   readonly #held = new Set<string>();
-  /** The starts that have been taken and have no run yet, each with the name that it starts. */
+  /** The starts that have been received but have no run yet, each with the name of its target. */
   readonly #starting = new Map<Promise<unknown>, string>();
   #heldBytes = 0;
   readonly #started = Promise.withResolvers<Scope>();
@@ -131,9 +137,10 @@ export class NoteRuns {
     };
     signal.addEventListener('abort', triggers.onChange(index));
     index();
-    // A node may have lost its record of them.
+    // Set the watches again, in case a storage node has lost its record of them.
     if (this.#byId.size > 0) triggers.watches.trim(signal);
-    // The note of a run that has outlived the last controller may be replaced already.
+    // Rebuild the state from the runs that outlived the last controller, because their notes may already have
+    // been replaced.
     for (const { id, note, answer } of invocations.all()) {
       if (note?.lineage !== undefined) this.#lineages.restore(id, note.lineage);
       if (note?.change === undefined || answer !== undefined) continue;
@@ -144,7 +151,7 @@ export class NoteRuns {
     this.#started.resolve(scope);
   }
 
-  /** For each note that has been taken and has not done its work yet, when that was. */
+  /** The time at which each unfinished note was received. */
   undeliveredSince(): readonly number[] {
     const isLate = ({ note }: Change): boolean => {
       const trigger = this.#byId.get(note.trigger);
@@ -160,9 +167,9 @@ export class NoteRuns {
   }
 
   /**
-   * Resolves when each note has its run, is slowed, or waits for an earlier run of its key. In `main` that
-   * may take as long as the queue is full.
-   * @param remove calls `onRemoved` when the note is gone for good
+   * Resolves when each note has its run, is slowed, or waits for an earlier run of its key. In `main`, this
+   * may block for as long as the queue is full.
+   * @param remove calls `onRemoved` when the note has been removed permanently
    */
   async take(
     notes: readonly Note[],
@@ -197,15 +204,17 @@ export class NoteRuns {
           return;
         }
         const submitted = this.#takeChange(scope, { note, isKnown, onDone, sinceMs });
-        // The changes of a full space must not hold back the other spaces, and it has few keys.
+        // Wait only in `main`. Another space that is full must not block the other spaces, and it has only a
+        // few keys.
         if (cluster.space === MAIN_SPACE) await submitted;
       }),
     );
   }
 
   /**
-   * Lets a change wait for room in a small space, without holding back the other spaces' notes. Returns false
-   * in `main`, and if too much waits: the change is then taken like a start, which a full space fails.
+   * Lets a change wait for room in a limited space, without blocking the other spaces' notes. Returns false
+   * in `main`, or if too much is waiting. The change is then handled like a start, which fails if the space
+   * is full.
    */
   #hold(scope: Scope, note: ChangeNote, onDone: OnDone): boolean {
     const { cluster } = this.#deps;
@@ -224,12 +233,12 @@ export class NoteRuns {
     return true;
   }
 
-  /** Whether the note asks again while there is no room for its run. */
+  /** Whether the note is retried while there is no room for its run. */
   #waitsForRoom(note: StartNote | ChangeNote): boolean {
     return takesTurns(note) || this.#held.has(note.id);
   }
 
-  /** Resolves when the start has its run, or is slowed: it must not hold back the notes behind it. */
+  /** Resolves when the start has its run or is slowed, so that a slowed start does not block later notes. */
   #takeStart(scope: Scope, note: StartNote | ChangeNote, onDone: OnDone): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     const started: Promise<unknown> = this.#submit(scope, note, resolve)
@@ -243,7 +252,7 @@ export class NoteRuns {
     return promise;
   }
 
-  /** Resolves when every note that has committed has been taken, and each start of this DAG has its run. */
+  /** Resolves when every committed note has been received, and each start of this DAG has its run. */
   async #whenTaken(dag: string | undefined): Promise<void> {
     const { cluster, catalog } = this.#deps;
     await cluster.client.notes.whenTaken();
@@ -254,14 +263,14 @@ export class NoteRuns {
     await Promise.all(slowed.map(([started]) => started));
   }
 
-  /** A key's changes run one after another. Resolves when this one has its run, or waits for its turn. */
+  /** Runs a key's changes one at a time. Resolves when this change has its run or is queued. */
   #takeChange(scope: Scope, change: Change): Promise<unknown> | undefined {
     const { cluster, invocations } = this.#deps;
     const { note } = change;
     const name = turnNameOf(note);
     const next = this.#next.get(name);
-    // One run stands for both changes, so the end of a loop must not swallow a change from outside.
-    // A note that has come twice has a run of its own, and its depth would make the chain longer.
+    // One run handles both changes. Use the lower depth, so that stopping a loop does not drop a change from
+    // outside. Ignore a duplicate note, which has its own run and whose depth would lengthen the chain.
     const depth = Math.min(note.depth, next?.isCopy === false ? next.note.depth : Infinity);
     this.#next.set(name, {
       ...change,
@@ -284,7 +293,7 @@ export class NoteRuns {
     return this.#next.has(name) ? undefined : promise;
   }
 
-  /** A note goes only after its run, or the checkpoint of it. */
+  /** Runs a change. Its note is removed only after its run has ended or reached a checkpoint. */
   async #runChange(
     scope: Scope,
     name: string,
@@ -295,9 +304,10 @@ export class NoteRuns {
     const { note, isKnown, onDone } = must(this.#next.get(name), 'a turn has its change');
     this.#next.delete(name);
     this.#current.set(name, note.id);
-    // The term's end settles a run that has not ended. The next controller has it, and the waiting note.
+    // The end of the term also settles unfinished runs. The next controller takes over the run and the
+    // waiting note.
     if (invocations.scope.signal.aborted) return;
-    // A note that has come twice has waited for its own run.
+    // A duplicate note may have been waiting for its own run.
     const hasRun = isKnown || (hasWaited && (await invocations.known([note.id])).has(note.id));
     if (!hasRun && !(await this.#submit(scope, note, onSubmitted))) return;
     onSubmitted();
@@ -375,14 +385,14 @@ export class NoteRuns {
           )
         : bound;
     let submitted = await submit();
-    // A start that finds its line full waits among the suspended runs, and not before the others' notes.
+    // If its queue is full, a start waits among the suspended runs, so that it does not block other notes.
     if (!this.#waitsForRoom(note) && !submitted.ok && submitted.failure.type === 'overloaded')
       submitted = await submit({ startAtMs: Math.floor(this.#deps.cluster.ports.nowMs()) });
     if (submitted.ok) return true;
     const { type, limit } = submitted.failure;
     const isForGood = type === 'space-full' && (!this.#waitsForRoom(note) || limit !== 'runs');
     if (bound.ok && !isForGood) return undefined;
-    // Without a history, an earlier delivery may have left a run that only storage still knows.
+    // Without a history, an earlier delivery may have started a run that only storage still knows about.
     const earlier = await this.#deps.cluster.gateway.recall(acceptedIdentity(id).key, id);
     if (earlier === undefined && !(await invocations.isUnfinished(id)))
       await invocations.recordFailed(id, origin, submitted.failure, {

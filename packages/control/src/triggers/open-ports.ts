@@ -34,7 +34,7 @@ export interface Port {
   readonly eventOf: FunctionDefinition | undefined;
   /** The trigger's own value, which wins over the caller's. */
   readonly fixed: Argument | undefined;
-  /** It has a value without the endpoint's caller, who may not replace that. */
+  /** Whether the port already has a value that the endpoint's caller may not replace. */
   readonly isClosed?: true;
 }
 
@@ -90,7 +90,10 @@ export function openPortsOf(
   return succeed({ target, ports });
 }
 
-/** A body grows by escapes, and with each port that gets it. The message to a worker has 64 MB at most. */
+/**
+ * A body grows when it is escaped, and is copied to each port that gets it. A message to a worker is limited
+ * to 64 MB.
+ */
 export const ARGUMENTS_BYTES_MAX = 40 * 1024 * 1024;
 
 export const ARGUMENTS_TOO_LARGE: Failure = {
@@ -156,7 +159,10 @@ export function bindPorts(
   return open.ok ? fillPorts(open.value, valueOf) : open;
 }
 
-/** @param values JSON text by port. One without a port is refused, since the target may just have changed. */
+/**
+ * @param values JSON text by port. A value without a port is refused, because the target may just have
+ * changed.
+ */
 export function bindValues(
   catalog: Catalog,
   target: InvocationTarget,

@@ -38,7 +38,7 @@ export function decodeSegment(part: string): string | undefined {
 export const isReserved = (parts: readonly string[]): boolean =>
   parts.length > 1 && RESERVED.has(parts[0] ?? '');
 
-/** Returns what was expected if the text is no segment. */
+/** Parses a segment. If it is invalid, returns a description of what was expected. */
 function segmentOf(part: string): Segment | string {
   const { name, rest } = PARAMETER.exec(part)?.groups ?? {};
   if (name !== undefined) return { kind: rest === undefined ? 'parameter' : 'rest', name };
@@ -71,7 +71,7 @@ export function parsePath(path: string): ParsedPath {
     : { ok: true, segments };
 }
 
-/** The same text for two paths that match the same requests. */
+/** A string that is equal for any two paths that match the same requests. */
 export const shapeOf = (segments: readonly Segment[]): string =>
   JSON.stringify(
     segments.map((segment) => (segment.kind === 'literal' ? [segment.text] : segment.kind)),

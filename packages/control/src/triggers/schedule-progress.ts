@@ -1,13 +1,16 @@
 /**
- * The spans of time that a schedule has gone through. A clock that jumps leaves several, and no time in any
- * of them runs again.
+ * Tracks the spans of time that a schedule has already handled. Clock jumps leave several spans, and a due
+ * time within any of them never runs again.
  */
 import type { Mark } from '../tables/records.ts';
 import type { DueTimes } from './due-times.ts';
 
-/** As in Vixie cron, a clock that goes back further was wrong before, and its new time counts immediately. */
+/**
+ * As in Vixie cron, if the clock goes back by more than this, it was wrong before, and the new time applies
+ * immediately.
+ */
 export const SET_BACK_MS_MAX = 3 * 3_600_000;
-/** Older ones are left to the idempotency records of their runs. */
+/** Older spans are dropped. The idempotency records of their runs then prevent duplicates. */
 const SPANS_MAX = 8;
 
 export type Progress = Omit<Mark, 'invocation'>;

@@ -12,8 +12,8 @@ interface Due {
 }
 
 /**
- * As EventBridge sends it. A handler that an earlier release has saved gets only `time`. The adapter of the
- * form `fetch` also gets what Workers and Netlify tell a function.
+ * The event in EventBridge's format. A handler saved by an earlier release gets only `time`. The adapter for
+ * the `fetch` form also gets the fields that Workers and Netlify pass to a function.
  */
 export function scheduledEventOf(
   { runsAs }: FunctionDefinition,

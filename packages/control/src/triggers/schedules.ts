@@ -1,8 +1,8 @@
 /**
- * Starts the runs of a space's schedules. Only the controller does that.
+ * Starts the runs of a space's schedules. Runs only on the controller.
  *
- * A due time's mark and the durable queue's record of its run are saved in one write. So a crash leaves both
- * or neither, and no due time runs twice, even when its idempotency record has long expired.
+ * The mark for a due time and the queue's record of its run are saved in one write. So a crash leaves both or
+ * neither, and no due time runs twice, even after its idempotency record has expired.
  */
 import type { ScheduleTrigger } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -33,9 +33,11 @@ import type { Endpoints } from '../ports/endpoints.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
 
-/** Timers do not notice a clock that is set or a computer that slept, so the clock is read this often. */
+/**
+ * The clock is read at least this often, because timers do not notice a clock change or a computer's sleep.
+ */
 const LOOK_MS_MAX = 1_000;
-/** Missed times all run in turn while the oldest is at most this late. Otherwise only the newest does. */
+/** All missed times run in order if the oldest is at most this late. Otherwise only the newest runs. */
 const CATCH_UP_MS_MAX = 5 * 60_000;
 
 interface Plan {
@@ -43,13 +45,13 @@ interface Plan {
   readonly times: DueTimes;
   /** The first due time that has neither run nor been skipped; `Infinity` if there is none. */
   nextMs: number;
-  /** Since when the clock has been behind its mark. */
+  /** When the clock was first seen to be behind the schedule's mark. */
   setBackSinceUs?: number | undefined;
 }
 
 /** A schedule has skipped ahead, as it does when the clock jumps. */
 interface Leap {
-  /** How far it had come before. */
+  /** The schedule's last handled time before the jump. */
   readonly fromMs: number;
   readonly atUs: number;
 }
@@ -64,7 +66,7 @@ interface SchedulesDependencies {
   readonly holds: Holds;
   readonly endpoints?: Pick<Endpoints, 'urlOf'>;
   readonly invocations: InvocationService;
-  /** Wake the schedules; by default those of the ports. */
+  /** The timers that wake the schedules; by default the timers in the ports. */
   readonly timers?: Scope['timers'] | undefined;
 }
 
@@ -108,8 +110,8 @@ export class Schedules implements ScheduleHooks {
   }
 
   /**
-   * Call this when the triggers are loaded, and the accepted invocations resumed. No look begins after
-   * `signal` has aborted.
+   * Call this when the triggers are loaded and the accepted invocations resumed. No check for due schedules
+   * starts after `signal` has aborted.
    */
   async start(signal: AbortSignal): Promise<void> {
     const { cluster, triggers, timers = this.#ports.timers } = this.#deps;
@@ -148,7 +150,7 @@ export class Schedules implements ScheduleHooks {
     return isoTimeOf(nextMs);
   }
 
-  /** The first time of each schedule that was due by then, unless its last run is still at work. */
+  /** The first due time of each schedule that was due by `byMs`, unless its last run is still executing. */
   overdueSince(byMs: number): readonly number[] {
     const { triggers, invocations } = this.#deps;
     return triggers.all().flatMap((trigger) => {
@@ -160,7 +162,7 @@ export class Schedules implements ScheduleHooks {
     });
   }
 
-  /** The schedules that a hold has kept from a due time. */
+  /** The schedules that have missed a due time because of a hold. */
   missedOnHold(): readonly Trigger[] {
     const { triggers, holds } = this.#deps;
     const isDue = (trigger: Trigger): boolean =>
@@ -247,7 +249,7 @@ export class Schedules implements ScheduleHooks {
     }
     await Promise.all(served);
     if (plans.length === 0) return undefined;
-    // What is still due has to wait, and is tried again at the next look.
+    // Ignore schedules that are still due. They are blocked, and are retried at the next check.
     return plans.reduce(
       (ms, { nextMs }) => (nextMs > lookedMs ? Math.min(ms, nextMs) : ms),
       Infinity,
@@ -264,7 +266,8 @@ export class Schedules implements ScheduleHooks {
     const last = this.#marks.get(trigger.id)?.invocation;
     const settled = last === undefined ? undefined : invocations.whenSettled(last);
     if (last !== undefined && settled !== undefined) {
-      // The time must not wait for the next look after that, or a schedule could never catch up.
+      // Check again as soon as the run ends. Waiting for the next periodic check could keep a schedule from
+      // ever catching up.
       if (!this.#awaited.has(settled)) void settled.then(() => this.#lookSoon());
       this.#awaited.add(settled);
       if (invocations.isHeldUp(last)) this.#heldUp.add(settled);
@@ -285,7 +288,9 @@ export class Schedules implements ScheduleHooks {
       : this.#run(plan, newestMs, leapt);
   }
 
-  /** Less than its own interval only puts off the schedule's next run. */
+  /**
+   * Whether the clock was set back. A set-back of less than the schedule's interval only delays its next run.
+   */
   #isSetBack({ trigger, times, nextMs }: Plan, nowMs: number): boolean {
     const byMs = this.#progressOf(trigger).dueMs - nowMs;
     if (byMs > SET_BACK_MS_MAX) return true;
@@ -293,7 +298,10 @@ export class Schedules implements ScheduleHooks {
     return byMs > intervalAt(times, nextMs);
   }
 
-  /** A rare schedule waits until the set-back has lasted, or it would repeat its last time afterwards. */
+  /**
+   * Handles a clock that was set back. An infrequent schedule waits until the change has persisted, because
+   * it would otherwise repeat its last due time if the clock were corrected.
+   */
   #setBack(plan: Plan, nowMs: number): Promise<void> | undefined {
     const { id } = plan.trigger;
     const nowUs = this.#ports.clock.nowUs();
@@ -305,7 +313,8 @@ export class Schedules implements ScheduleHooks {
       return undefined;
     this.#slowRuns.delete(id);
     this.#leaps.delete(id);
-    // It catches up on a time that has come during the jump.
+    // If a forward jump was reverted, return to where it began, to catch up on a time that came due
+    // meanwhile.
     const toMs = isRare && isReverted ? leaptFromMs : nowMs;
     return this.#pass(plan, toMs, { progress: movedTo(this.#progressOf(plan.trigger), toMs) });
   }
@@ -316,7 +325,7 @@ export class Schedules implements ScheduleHooks {
     return ageUs <= CLOCK_JUMP_WAIT_MS * 1_000 ? leap : undefined;
   }
 
-  /** Notes whether the run outlasts its schedule's interval without a fault of the platform. */
+  /** Records whether the run takes longer than its schedule's interval, not counting platform faults. */
   async #time({ trigger, times }: Plan, dueMs: number, id: InvocationId): Promise<void> {
     const { invocations } = this.#deps;
     const { nowMs } = this.#ports;
@@ -326,10 +335,10 @@ export class Schedules implements ScheduleHooks {
     if (settled === undefined || followingMs === undefined) return;
     const endMeasurement = must(this.#started, 'a run has started').stalls.measure();
     const { attempts = Infinity } = (await settled) ?? {};
-    // A stall counts twice, for the take-over or the new connections that follow it.
+    // Subtract a stall twice, to allow for the takeover or the reconnections that follow it.
     const ownMs = nowMs() - startedMs - 2 * endMeasurement();
     if (attempts > 1 || this.#heldUp.has(settled) || ownMs < followingMs - dueMs) return;
-    // One slow run among the missed ones may be a cold start. Two show that they cannot be caught up.
+    // While catching up, one slow run may be a cold start. Two in a row show that catching up is impossible.
     const skips = followingMs > startedMs || followsSlowRun;
     this.#slowRuns.set(trigger.id, { skipsUntilMs: skips ? nowMs() : -Infinity });
   }
@@ -357,7 +366,7 @@ export class Schedules implements ScheduleHooks {
     }
     const id = invocations.newId();
     const mark = { ...progress, dueMs, invocation: id };
-    // No header has a line break, so the key is none of the API's.
+    // A header cannot contain a newline, so this key cannot collide with one from the API.
     const identity = {
       key: `schedule\n${trigger.name}\n${time}`,
       digests: new Map(),
@@ -409,7 +418,7 @@ export class Schedules implements ScheduleHooks {
     if (current !== undefined && current !== trigger) this.#plans.delete(current);
   }
 
-  /** No caller is there to be refused, so the failure is shown as a run. */
+  /** There is no caller to return the error to, so records it as a failed run. */
   #recordFailure({ name, target: reference, consistency }: Trigger, failure: Failure): void {
     const { catalog, invocations } = this.#deps;
     const { kind, ...named } = reference;

@@ -1,11 +1,12 @@
 /**
- * Delivers the signals for one run or one address one after another, in the order of their commits.
- * Storage hands them out in that order only while nothing fails, and only node by node.
+ * Delivers the signals for one run or one address one at a time, in commit order. Storage provides that order
+ * only within each node, and only while nothing fails.
  */
 import type { SignalNote } from '@stormglass/runtime';
 
 /**
- * `unordered`: nothing was done, since the signal's effect depends on the notes that have committed before.
+ * Returns `unordered`, without doing anything, if the signal's effect depends on notes that committed
+ * earlier.
  */
 export type Delivery = (isInOrder: boolean) => Promise<'unordered' | undefined>;
 
@@ -13,7 +14,7 @@ interface Entry {
   readonly note: SignalNote;
   readonly deliver: Delivery;
   readonly done: PromiseWithResolvers<void>;
-  /** Every note that had committed when this one came has been taken. */
+  /** Whether every note that had committed when this note arrived has been received. */
   isInOrder: boolean;
 }
 
@@ -21,8 +22,8 @@ const lineOf = ({ run, address }: Pick<SignalNote, 'run' | 'address'>): string =
   address === undefined ? run : JSON.stringify([address.dag, address.name]);
 
 /**
- * Not by the time of the call: a run that calls first may commit last, and a worker's clock may be wrong or
- * be set back. A note of 1.2.0 has neither field.
+ * Compares by commit time, not call time: a run that calls first may commit last, and a worker's clock may be
+ * wrong or set back. A note from 1.2.0 has neither field.
  */
 const isLater = (a: SignalNote, b: SignalNote): boolean =>
   a.segment === b.segment
@@ -33,7 +34,7 @@ export class SignalLines {
   readonly #lines = new Map<string, Entry[]>();
   readonly #whenTaken: (note: SignalNote) => Promise<void>;
 
-  /** @param whenTaken resolves when every note that has committed so far has been taken */
+  /** @param whenTaken resolves when every note committed so far has been received */
   constructor(whenTaken: (note: SignalNote) => Promise<void>) {
     this.#whenTaken = whenTaken;
   }
@@ -42,7 +43,7 @@ export class SignalLines {
     return this.#lines.has(lineOf(note));
   }
 
-  /** Resolves when the signals that this address has now have been delivered. */
+  /** Resolves when the signals currently queued for this address have been delivered. */
   async whenDelivered(address: SignalNote['address']): Promise<void> {
     const line = this.#lines.get(lineOf({ run: '', address })) ?? [];
     await Promise.allSettled(line.map(({ done }) => done.promise));

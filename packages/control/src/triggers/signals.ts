@@ -1,7 +1,7 @@
 /**
- * Carries out the committed `cloud.resume` and `cloud.cancel` of one space
- * (docs/internals/commits.md#notes). A note goes only when its effect is durable, or its sender's log has
- * the warning that it has none.
+ * Carries out the committed `cloud.resume` and `cloud.cancel` calls of one space
+ * (docs/internals/commits.md#notes). A note is removed only once its effect is durable, or once its sender's
+ * log has a warning that it had no effect.
  */
 import { groupNodeOf } from '@stormglass/contract';
 import {
@@ -26,11 +26,11 @@ import { boundsOf } from '../service/space-bounds.ts';
 import { SignalLines } from './signal-lines.ts';
 
 export interface SignalsDependencies extends NamedRunsDependencies {
-  /** Resolves when every note that has committed has been taken, and each start of this DAG has its run. */
+  /** Resolves when every committed note has been received, and each start of this DAG has its run. */
   readonly whenTaken: (dag: string | undefined) => Promise<void>;
 }
 
-/** The end of a signal. `missed` says why it has had no effect. */
+/** The result of a signal. `missed` says why it had no effect. */
 interface Outcome {
   readonly missed?: string;
 }
@@ -39,8 +39,8 @@ interface Outcome {
 type Try = Outcome | 'unknown' | 'unordered' | undefined;
 
 /**
- * For each run that a signal names, the run of its family that it has cancelled. A retry of that one comes
- * after the signal, and continues.
+ * For each run that a signal names, the run of its family that the signal cancelled. A later retry of that
+ * run comes after the signal, and is not cancelled.
  */
 type Cancelled = Map<InvocationId, InvocationId>;
 
@@ -63,9 +63,9 @@ type MissedResumeReason = (typeof missedResumeReasons)[number];
 
 const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 
-/** A reader of a run's log waits so long for the outcome of that run's resumes. */
+/** How long a reader of a run's log waits for the outcome of that run's resumes. */
 const TRIED_MS_MAX = 1_000;
-/** A request waits so long for the starts and signals that have committed before it. */
+/** How long a request waits for the starts and signals that committed before it. */
 const TAKEN_MS_MAX = 3_000;
 const WAIT_NAME_LENGTH_MAX = 200;
 
@@ -92,7 +92,10 @@ export class Signals {
     this.#lines = new SignalLines(({ address }) => this.#whenTaken(address?.dag));
   }
 
-  /** For a request: the one run at the address. @param key the request's idempotency key */
+  /**
+   * Finds the single run at the address, for a resume request.
+   * @param key the request's idempotency key
+   */
   async runToResume(address: RunAddress, key: string | undefined): Promise<Result<InvocationId>> {
     const taken = this.#whenTaken(address.dag)
       .then(() => this.#lines.whenDelivered(address))
@@ -100,14 +103,15 @@ export class Signals {
     const { timers } = this.#deps.cluster.ports;
     const isTaken = await within(timers, TAKEN_MS_MAX, taken);
     if (isTaken) return this.#named.runToResume(address, key);
-    // The notes of a full queue hold all others back, and must not keep a request from a run that waits.
+    // A full queue blocks all notes, but that must not stop a request from reaching a run that is already
+    // waiting.
     const run = this.#lines.isBusy({ run: '', address })
       ? undefined
       : await this.#named.runToResume(address, key);
     return run?.ok === true ? run : fail(STARTS_UNKNOWN);
   }
 
-  /** Resolves when no run is changed any more. Call after the scope has ended. */
+  /** Resolves when no signal is changing a run any more. Call after the scope has ended. */
   async whenStopped(): Promise<void> {
     await Promise.allSettled(this.#tries);
   }
@@ -120,8 +124,8 @@ export class Signals {
   }
 
   /**
-   * Resolves after the first try at the latest. The rest continues beside the delivery of notes, since the
-   * signal may wait for a start that comes later.
+   * Resolves after the first try at the latest. Retries continue in the background, because the signal may be
+   * waiting for a start that is delivered later.
    */
   async take(scope: Scope, note: SignalNote, onDone: () => void): Promise<void> {
     const { promise: tried, resolve: onTried } = Promise.withResolvers<void>();
@@ -164,7 +168,8 @@ export class Signals {
       onTried();
       if (outcome !== 'unknown') return outcome;
       if (!mayStillStart) return NO_SUCH_RUN;
-      // A start leaves its outbox only when its run is accepted, so one more try settles it.
+      // A start leaves its outbox only once its run is accepted. So if it is not there, one more try is
+      // conclusive.
       mayStillStart = await client.notes.hasStart(space, note.run);
       return undefined;
     };
@@ -209,7 +214,7 @@ export class Signals {
       : this.#asDuplicate(earlier, resume, outcome.missed);
   }
 
-  /** The outcome of a resume that is taken for a duplicate. Its warning says if the value is another one. */
+  /** The outcome of a resume that is treated as a duplicate. The warning says so if the value differs. */
   async #asDuplicate(id: InvocationId, { node, value }: Resume, missed: string): Promise<Outcome> {
     const ends = await this.#deps.invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
     const { valueTag } = ends.at(-1) ?? {};
@@ -236,14 +241,14 @@ export class Signals {
     isInOrder: boolean,
   ): Promise<Try> {
     const { invocations, runs } = this.#deps;
-    // The end of the wait is saved with this key, so a note that comes twice resumes once.
+    // The end of the wait is saved with this key, so a note that is delivered twice resumes once.
     const identity = { key: `signal\n${note.id}`, digests: new Map() };
     const resume = { value, by: 'request', caller: senderOf(note) } as const;
     const send = () =>
       invocations.waits.resume(id, node, resume, identity, { isInOrder, sentAtMs: note.sentAtMs });
     let resumed = await send();
     const run = resumed === undefined ? await runs.find(id) : undefined;
-    // It may have been accepted between the two questions.
+    // Try again, because the run may have been accepted between the two lookups.
     if (run !== undefined) resumed = await send();
     if (resumed?.ok === true) return resumed.value === 'unordered' ? 'unordered' : {};
     if (resumed !== undefined) {
@@ -260,14 +265,14 @@ export class Signals {
       : 'The run has no open wait.';
     if (last !== undefined && !hasRunEnded(last))
       await this.#addConcern(note, node, 'the run has no such wait');
-    // Under such a path no value is the second delivery of another.
+    // A wait at this path takes every value, so this value is not a duplicate.
     else if (takesEachValue((await runs.dagsOf(id)) ?? [], node))
       await this.#addConcern(note, node, 'the run had ended');
     else return this.#asDuplicate(id, { node, value }, missed);
     return { missed };
   }
 
-  /** For the refusal by a run that has not ended. `undefined` for a second delivery. */
+  /** Explains why an unfinished run refused a resume. Returns `undefined` for a duplicate delivery. */
   async #whyNoWait(
     id: InvocationId,
     node: string,
@@ -281,7 +286,7 @@ export class Signals {
       return isResume(ends.at(-1)) ? undefined : 'no round was waiting for an answer';
     }
     if (endedBy === 'request' || endedBy === 'link') return undefined;
-    // The end of a wait is on record only for some days.
+    // Also check the outcomes, because the record of a wait's end is kept for only a few days.
     const outcome = (await this.#deps.invocations.waits.outcomesOf(id)).get(node);
     const hasReturned = outcome?.status === 'returned';
     if (endedBy === 'timeout' || (hasReturned && outcome.isTimedOut === true))
@@ -292,7 +297,9 @@ export class Signals {
       : 'the run had passed the wait';
   }
 
-  /** The text has neither the value nor a refusal that may quote it. */
+  /**
+   * Adds a `missed-resume` concern. Its text omits the value, and any refusal message that might quote it.
+   */
   #addConcern(note: SignalNote, wait: string, why: MissedResumeReason): Promise<void> {
     const { concerns } = this.#deps.invocations.accepted;
     const sender = senderOf(note);
@@ -309,7 +316,9 @@ export class Signals {
     ]);
   }
 
-  /** A name comes from the sender's arguments, and is as hidden as those. */
+  /**
+   * The signal's target for display. A run name comes from the sender's arguments, so it is masked like them.
+   */
   #shownTarget(note: SignalNote): string {
     const { masking } = this.#deps;
     const [sender, { address }] = [senderOf(note), note];
@@ -317,7 +326,10 @@ export class Signals {
     return JSON.stringify({ ...address, name: shownName(masking, sender, address.name) ?? '…' });
   }
 
-  /** Only a run with a wait saves its cancellation, so the note stays until the run has ended. */
+  /**
+   * Cancels a run. The note stays until the run has ended, because only a run with a wait saves its
+   * cancellation.
+   */
   async #cancel(note: SignalNote, named: InvocationId, cancelled: Cancelled): Promise<Try> {
     const { invocations, runs } = this.#deps;
     const id =
@@ -334,7 +346,7 @@ export class Signals {
     if (note.takesFailed === true && isUnsettled(run)) {
       const refusal = await runs.cancelFailed(id, senderOf(note));
       if (refusal?.type === 'result-not-kept') return { missed: refusal.detail };
-      // After any other refusal the run is looked at again: a retry may have come first.
+      // After any other refusal, check the run again, because a retry may have started first.
       return refusal === undefined ? {} : undefined;
     }
     const subject = id === named ? 'The run' : `Its retry ${id}`;

@@ -1,6 +1,6 @@
 /**
- * Measures for how long the platform stands still, so that a run which a fault has held up is not taken for
- * a slow function. Leases notice a fault only after seconds, and a schedule may be due every second.
+ * Measures how long the platform stalls, so that a run delayed by a fault is not mistaken for a slow
+ * function. Leases take seconds to detect a fault, and a schedule may be due every second.
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
@@ -8,7 +8,7 @@ import { PING, PROBE } from '../protocol/run-topics.ts';
 import type { Scope } from '../service/repeat.ts';
 import { type Cancel, failureOfRefusal, type Store } from '@stormglass/runtime';
 
-/** The pause between probes. A run that is shorter causes none. */
+/** The pause between probes. A shorter run causes no probe. */
 const PROBE_MS = 250;
 
 const canRead = async (store: Pick<Store, 'load'>): Promise<boolean> =>
@@ -28,8 +28,9 @@ const askOthers = (
     .map(({ id }) => calls.call(id, question, null, Infinity));
 
 /**
- * A machine that has lost the engine, or its link to a third machine, still answers the controller, while
- * runs wait for the storage nodes behind that link.
+ * Answers probes by checking this machine's store and links. A machine that has lost the database, or its
+ * link to a third machine, can still reach the controller while runs wait for the storage nodes behind that
+ * link.
  */
 export function serveProbes(machines: Machines, signal: AbortSignal): void {
   const { calls, store } = machines;
@@ -78,7 +79,7 @@ export class StallMeter {
     };
   }
 
-  /** A timer that is late counts like a probe that is, since this process may be the one that was paused. */
+  /** A late timer counts like a late probe, because this process may be the one that was paused. */
   #totalMs(): number {
     return this.#stalledMs + Math.max(0, this.#deps.nowMs() - this.#wellAtMs - PROBE_MS);
   }

@@ -1,5 +1,6 @@
 /**
- * The DAGs that an endpoint with `stream` can run: one call makes the response, while the caller waits.
+ * Checks that an endpoint with `stream` can run a DAG. A single call must produce the response while the
+ * caller waits, so the DAG may have neither several sinks nor a wait.
  */
 import { type Failure, hasWaits, sinksOf } from '@stormglass/core';
 import type { DagDraft } from '../catalog/drafts.ts';

@@ -19,8 +19,8 @@ interface SweepDependencies {
 const SWEEP_MS = 20 * 60_000;
 
 /**
- * Works in the background until `signal` aborts. It begins with the first endpoint, because the index of
- * failed runs costs memory that a space without endpoints can save.
+ * Sweeps in the background until `signal` aborts. Starts only once the space has an endpoint, because the
+ * index of failed runs takes memory that a space without endpoints does not need.
  */
 export function sweepDeliveries(
   { invocations, runs, triggers, onBug }: SweepDependencies,

@@ -9,7 +9,7 @@ import { isRecord, isReference } from '../service/json-values.ts';
 import { withClosedPorts } from './closed-ports.ts';
 import { type OpenPorts, openPortsOf } from './open-ports.ts';
 
-/** By `node parameter`. The node of a function is empty, because a rename would change it. */
+/** Keyed by `node parameter`. For a function the node is empty, because a rename would change it. */
 export type FixedArguments = ReadonlyMap<string, Argument>;
 
 const membersOf = (value: unknown): [string, unknown][] =>

@@ -1,5 +1,5 @@
 /**
- * The reasons why a trigger that is saved may not run as meant.
+ * Warns about reasons why a saved trigger may not behave as intended.
  */
 import type { TriggerDetail } from '@stormglass/contract';
 import {
@@ -47,7 +47,7 @@ function formWarningOf({ ports }: OpenPorts): string | undefined {
 
 const ASKS_FOR_KEY = /\bauthLevel\s*:\s*['"`](function|admin)\b/u;
 
-/** For an endpoint that anybody may call: says so if Azure would have asked for a key. */
+/** For a public endpoint: warns if Azure would have required a key. */
 function authLevelWarningOf({ ports }: OpenPorts): string | undefined {
   for (const { node, eventOf: own } of ports) {
     const texts = own?.runsAs === 'azure' ? [own.source, ...Object.values(own.files ?? {})] : [];
@@ -59,9 +59,9 @@ function authLevelWarningOf({ ports }: OpenPorts): string | undefined {
 }
 
 /**
- * Whether the DAG itself gives this port its value or its time, also inside a sub-DAG. A default of `null`
- * only makes a port optional.
- * @param seen the inner nodes that were asked about this port, since many nodes may run one sub-DAG
+ * Whether the DAG itself sets this port's value or time, including inside a sub-DAG. A default of `null` only
+ * makes a port optional.
+ * @param seen the inner nodes already checked for this port, because many nodes may run the same sub-DAG
  */
 function isSetByDag(planned: PlannedNode, port: string, seen = new Set<PlannedNode>()): boolean {
   if (seen.has(planned)) return false;
@@ -75,7 +75,7 @@ function isSetByDag(planned: PlannedNode, port: string, seen = new Set<PlannedNo
   });
 }
 
-/** For an endpoint that anybody may call: names the values of the DAG that a request can replace. */
+/** For a public endpoint: warns about the DAG's values that a request can override. */
 function overrideWarningOf({ ports }: OpenPorts, path: string): string | undefined {
   const open = ports.filter(
     (port) =>
@@ -207,7 +207,7 @@ export function reviewOfTrigger(
   const { http, key, schedule, failure } = body;
   const open = portsIn(body, space);
   const isPublic = open !== undefined && http?.auth === 'none';
-  // Who has written `open` has chosen what callers may set.
+  // An explicit `open` means that the author has chosen what callers may set.
   const opensUnasked = body.open === undefined && settingOf(body, 'open') === '*';
   const warnings = [
     key && warningsOfPrefix(key.prefix, 'start a run'),

@@ -1,6 +1,6 @@
 /**
- * The triggers of a space. They are saved in the catalog's turn, so no target is deleted between the check of
- * a trigger and its save. On a machine of a cluster this is a copy, which only reads.
+ * The triggers of a space. They are saved under the catalog's lock, so a target cannot be deleted between a
+ * trigger's validation and its save. On a cluster's other machines, this is a read-only copy.
  */
 import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -41,7 +41,7 @@ interface TriggersDependencies {
   readonly endpoints: Endpoints;
 }
 
-/** Questions that only the part which fires schedules can answer. */
+/** The queries that only the service that fires schedules can answer. */
 export interface ScheduleHooks {
   readonly check: (schedule: ScheduleTrigger) => Promise<Failure | undefined>;
   /** ISO 8601; `undefined` if no due time is left. Asked only of enabled schedules. */
@@ -54,7 +54,7 @@ type Changes = readonly (readonly [string, Trigger | undefined])[];
 interface PutOptions {
   /** The triggers that are deleted in the same write. */
   readonly removed?: readonly string[] | undefined;
-  /** By name, the ids of deleted triggers that come back. API keys know a trigger by its id. */
+  /** By name, the ids of deleted triggers that are being restored. API keys refer to a trigger by its id. */
   readonly ids?: ReadonlyMap<string, string> | undefined;
 }
 
@@ -120,7 +120,7 @@ export class Triggers {
     if (this.#all.some(({ http }) => http !== undefined)) await this.#deps.endpoints.reopen();
   }
 
-  /** False for a copy that has not had the controller's triggers yet. */
+  /** False until this copy has received the controller's triggers. */
   get isCurrent(): boolean {
     return this.#table.isCurrent;
   }
@@ -164,7 +164,7 @@ export class Triggers {
     return trigger && this.bodyOf(trigger);
   }
 
-  /** The body with the target's name in the record. */
+  /** The trigger's body, with the target's name as stored in the record. */
   savedBodyOf(trigger: Trigger): SavedBody {
     const { target, http, schedule, key, failure, consistency, enabled } = trigger;
     return {
@@ -259,7 +259,7 @@ export class Triggers {
     });
   }
 
-  /** Checks the triggers, and saves all or none. The caller must have the catalog's turn. */
+  /** Checks the triggers, and saves all or none. The caller must hold the catalog's lock. */
   putAll(
     bodies: readonly NamedBody[],
     { removed = [], ids }: PutOptions = {},
@@ -278,7 +278,9 @@ export class Triggers {
     });
   }
 
-  /** Puts back records as they were, without a check; `undefined` deletes. Needs the catalog's turn. */
+  /**
+   * Restores records without validating them; `undefined` deletes. The caller must hold the catalog's lock.
+   */
   restore(records: Changes): Promise<Result<undefined>> {
     return this.#table.change(() => this.#watched(records));
   }
@@ -295,7 +297,7 @@ export class Triggers {
     );
   }
 
-  /** The changes, once storage watches the keys of their triggers. */
+  /** Returns the changes once storage is watching the keys of their triggers. */
   async #watched(changes: Changes): Promise<Result<Changes>> {
     const failure = await this.watches.add(changes.flatMap(([, trigger]) => trigger ?? []));
     return failure === undefined ? succeed(changes) : fail(failure);
@@ -353,7 +355,7 @@ export class Triggers {
     };
   }
 
-  /** Judges the triggers that there would be after the save, so two of them may swap their routes. */
+  /** Checks the set of triggers as it will be after the save, so that two triggers can swap routes. */
   #setFailure(bodies: readonly NamedBody[], removed: readonly string[]): Failure | undefined {
     const names = new Set(bodies.map(({ name }) => name));
     const kept = this.#all.filter(({ name }) => !names.has(name) && !removed.includes(name));
@@ -381,13 +383,13 @@ export class Triggers {
     return conflict && { ...conflict, trigger: name };
   }
 
-  /** A rename of the target changes the answer, and so the tag. */
+  /** Includes the target's name, because renaming the target changes the response. */
   #etagOf(trigger: Trigger): string {
     const digest = sha256Of(canonicalJson(this.#targetOf(trigger)?.name ?? ''));
     return `${trigger.nonce}-${base64UrlOf(digest).slice(0, 6)}`;
   }
 
-  /** `undefined` if its record is damaged. */
+  /** `undefined` if the target's record is damaged. */
   #targetOf(trigger: Trigger): Definition | undefined {
     const { kind, id } = trigger.target;
     const name = this.#targetNames.get(trigger) ?? trigger.target.name;
