@@ -66,9 +66,7 @@ const keptValues = z
   )
   .readonly();
 
-/**
- * The state of a run that can be suspended. Its `request` is that of the segment that runs, or comes next.
- */
+/** The state of a run that can be suspended. The run's `request` belongs to the current or next segment. */
 const waitingState = z.object({
   /** Counts from 1. */
   segment: z.number(),
@@ -76,20 +74,23 @@ const waitingState = z.object({
   segmentAtMs: z.number(),
   /** The history's block with the beginning of the run's trace. */
   firstBlock: z.number(),
-  /** Names the kept definitions. Absent if the request has them, or the run does not wait. */
+  /**
+   * The key of the run's stored copy of its definitions. Absent if the request has them, or the run does not
+   * wait.
+   */
   programKey: z.string().optional(),
   /** By path, the values for waits that no segment has been given yet. */
   kept: keptValues,
-  /** The first segment is not queued before this time. It goes with the first checkpoint. */
+  /** The first segment is not queued before this time. Removed at the first checkpoint. */
   startAtMs: z.number().optional(),
-  /** While the run is suspended: the time under which the index has it. */
+  /** While the run is suspended: its due time in the index. */
   dueMs: z.number().optional(),
   isCancelled: z.boolean().optional(),
   /** The attempts of the earlier segments, without the first of each. */
   restarts: z.number().optional(),
-  /** The store has had parts with the results of the run's items. */
+  /** Whether item results of this run have been saved in separate parts. */
   hasParts: z.boolean().optional(),
-  /** The paths of results that were not saved, which the DAG of a moved run no longer tells. */
+  /** The paths of results that were not saved. After a move, they can no longer be derived from the DAG. */
   unsaved: z.array(z.string()).readonly().optional(),
   unrecorded: z
     .object({ credentials: z.array(z.string()).readonly(), bodies: z.boolean() })
@@ -107,8 +108,8 @@ export type Lineage = z.infer<typeof lineage>;
 /** The other runs that a run's record names, and the keys that it shares with other runs. */
 export const relatedRuns = z.object({
   /**
-   * For a retry: the run that it continues with, and the first one of their family. A dry run with the keys
-   * of a family has only `firstRun`.
+   * For a retry: the run that it retries, and the first run of their family. A dry run with a family's keys
+   * has only `firstRun`.
    */
   retryOf: z.string().optional(),
   firstRun: z.string().optional(),
@@ -128,12 +129,12 @@ export type RelatedRuns = z.infer<typeof relatedRuns>;
 /** The run that has done the work of a failed one, because it had the same idempotency key. */
 export const supersession = z.object({
   by: z.string(),
-  /** About when that run has committed, in milliseconds since 1970. */
+  /** Approximately when that run committed, in milliseconds since 1970. */
   atMs: z.number(),
 });
 export type Supersession = z.infer<typeof supersession>;
 
-/** The request that has started a retry whose own idempotency key is that of its endpoint. */
+/** The request that started a retry which runs under its endpoint's idempotency key. */
 export const retryRequestRecord = z.object({
   identity: storedIdentity,
   /** Milliseconds since 1970. */
@@ -141,13 +142,16 @@ export const retryRequestRecord = z.object({
 });
 export type RetryRequestRecord = z.infer<typeof retryRequestRecord>;
 
-/** The slot under limits with `whileSuspended` that a failed run leaves to its handler. */
+/** The slot that a failed run passes to its handler, under limits with `whileSuspended`. */
 const keptSlot = z.object({
   /** The id of the failed run's function or DAG. */
   of: z.string(),
-  /** The path of each limit's key that the failed run had a value at, with that value. */
+  /** For each limit whose key the failed run had a value for: the key's path and that value. */
   keys: z.array(z.tuple([z.string(), z.string()])),
-  /** The handler's target has a handler too, so its slots may be kept for a run that waits for this one. */
+  /**
+   * Whether the handler's target has its own handler, so that its slots may be held for a run that waits for
+   * this run.
+   */
   goesFirst: z.boolean(),
 });
 export type KeptSlot = z.infer<typeof keptSlot>;
@@ -158,7 +162,7 @@ export const runMove = z.object({
   atMs: z.number(),
   /** The first segment with the newer versions. */
   segment: z.number(),
-  /** The program before it. */
+  /** The program before the move. */
   from: z.string(),
   /** The old and the new path of each node that it has renamed. */
   renamed: z.array(z.tuple([z.string(), z.string()])).optional(),
@@ -176,24 +180,26 @@ export const acceptedInvocation = z.object({
   nominalStartMs: z.number().optional(),
   consistency: z.enum(allLevels),
   trigger: z.string().optional(),
-  /** Sealed like the arguments. It is saved with the answer as the history shows it. */
+  /** The run's name, sealed like the arguments. When the run ends, it is saved as the history shows it. */
   name: z.string().optional(),
-  /** Set if a note has led to the run. `change` names the trigger and key that wait for its end. */
+  /**
+   * Set if a note started the run. `change` names the trigger and key whose next change waits for this run.
+   */
   note: z
     .object({
       by: z.string().optional(),
-      /** These two are those of the start's note. */
+      /** `order` and `sentAtMs` are copied from the start's note. */
       order: z.number().optional(),
       sentAtMs: z.number().optional(),
       change: z.string().optional(),
       lineage: lineage.optional(),
       /** For a handler and its retries: the id of the failed run's function or DAG. */
       handled: z.string().optional(),
-      /** The run is that of a failure trigger, or follows from one. */
+      /** Whether the run was started by a failure trigger, directly or indirectly. */
       isOfAlert: z.boolean().optional(),
     })
     .optional(),
-  /** These three outlast `request`, for the history. */
+  /** `related`, `draft` and `isDryRun` are kept for the history after `request` is removed. */
   related: relatedRuns.optional(),
   draft: z.object({ sent: z.string(), details: z.string() }).optional(),
   isDryRun: z.boolean().optional(),
@@ -216,15 +222,18 @@ export const acceptedInvocation = z.object({
   /** The cancellation of a shielded run that has no `waiting`. */
   isCancelled: z.boolean().optional(),
   slot: keptSlot.optional(),
-  /** The last ones, oldest first. */
+  /** The most recent moves, oldest first. */
   moves: z.array(runMove).readonly().optional(),
   /**
-   * The times of the segments that have ended. `queuedMs` lasted until a scheduler got the first.
-   * `workedMs` sums all from their queue to their end, and begins with the first checkpoint.
+   * Timings of the finished segments. `queuedMs` is the time until a scheduler received the first segment.
+   * `workedMs` sums each segment's time from queueing to its end, and is first set at the first checkpoint.
    */
   times: z.object({ queuedMs: z.number().optional(), workedMs: z.number().optional() }).optional(),
   answer: storedAnswer.optional(),
-  /** Saved with the answer: the early values that no round has taken, and the path of the first. */
+  /**
+   * Saved with the answer: how many resume values arrived early and were never used, and the path of the
+   * first.
+   */
   leftValues: z.object({ node: z.string(), count: z.number() }).optional(),
   /** Saved with a failure: these fields of the run's last event, masked as in the history. */
   forRetry: z
@@ -255,7 +264,7 @@ export const isWaitingRun = (accepted: AcceptedInvocation): accepted is WaitingR
     (field) => field !== undefined,
   );
 
-/** In place of a node: the record of the values that a failed run has taken and not used. */
+/** A placeholder node name for the record of the resume values that a failed run received but did not use. */
 export const UNUSED_VALUES = ' ';
 
 /** The end of a wait. A cancellation ends all waits of its run, and has no `node`. */
@@ -266,22 +275,22 @@ export const waitEnd = z.object({
   atMs: z.number(),
   /** Set if the resume had an idempotency key. */
   request: storedIdentity.optional(),
-  /** Tells a duplicate of the resume from another value. It is too short to reveal the value. */
+  /** Distinguishes a duplicate resume from one with a different value. Too short to reveal the value. */
   valueTag: z.string().optional(),
   /** Only under the node {@link UNUSED_VALUES}. */
   kept: keptValues.optional(),
 });
 export type WaitEnd = z.infer<typeof waitEnd>;
 
-/** The runs that a request for an address has chosen. */
+/** The runs that a request for an address selected. */
 export const chosenRuns = z.array(z.string()).readonly();
 
-/** Failures of one group that need attention, on their way to the failure triggers with these ids. */
+/** Failures of one group that need attention, to be delivered to the failure triggers with these ids. */
 export const failureNotice = z.object({
   triggers: z.array(z.string()).readonly(),
   group: z.string(),
   count: z.number(),
-  /** These three are of the newest. `error` is JSON text. */
+  /** `invocation`, `target` and `error` describe the newest failure. `error` is JSON text. */
   invocation: z.string(),
   target: z.object({ kind: z.enum(['dag', 'function']), name: z.string() }),
   error: z.string(),
@@ -294,23 +303,26 @@ export const concern = z.object({
   /** The path of the call. */
   node: z.string(),
   message: z.string(),
-  /** The message without what differs between the runs of a group. */
+  /** The message without the parts that differ between the runs of a group. */
   cause: z.string(),
-  /** These two of a `repeated-request` since 1.3.0. The cases are the ids of the repeat guard's findings. */
+  /**
+   * `host` and `cases` are set for a `repeated-request` since 1.3.0. The cases are the ids of the repeat
+   * guard's findings.
+   */
   host: z.string().optional(),
   cases: z.array(z.string()).optional(),
   /** As in the mark of a `repeated-request`. Absent up to 1.3.0. */
   isAbandoned: z.boolean().optional(),
   /** If absent, as up to 1.2.0, the entry is dismissed with its succeeded run. */
   isDismissed: z.boolean().optional(),
-  /** The run is that of a failure trigger, or follows from one. */
+  /** Whether the run was started by a failure trigger, directly or indirectly. */
   isOfAlert: z.boolean().optional(),
-  /** The failure triggers that take it have their notice. */
+  /** Whether the matching failure triggers have been notified. */
   isTold: z.boolean().optional(),
 });
 export type Concern = z.infer<typeof concern>;
 
-/** The moves that belong to a deploy, from its last write until they are done. */
+/** The pending moves of a deploy, stored from its last write until they are done. */
 export const deployMove = z.object({
   /** By name. */
   dags: z.array(z.string()).readonly(),
@@ -326,7 +338,7 @@ export const listedRun = z.object({ run: z.string(), waits: z.string() });
 export const sendingDryRuns = z.array(
   z.object({
     id: z.string(),
-    /** From each of its nodes that stands for another to that one's path in the family's first run. */
+    /** For each of its nodes that stands in for another node: that node's path in the family's first run. */
     keyNames: z.array(z.tuple([z.string(), z.string()])),
   }),
 );

@@ -1,6 +1,7 @@
 /**
- * The closed forms of a machine's events and run records: compressed text, with all that the controller needs
- * to order, index and store it unread (docs/internals/machines.md#the-joint-log).
+ * The closed forms of a machine's events and run records: compressed text, plus the metadata that the
+ * controller needs to order, index and store it without decompressing it
+ * (docs/internals/machines.md#the-joint-log).
  */
 import * as z from 'zod';
 
@@ -21,9 +22,12 @@ export const closedEvents = z.object({
   sent: z.number(),
   /** The last mark that was received from each machine. */
   received: z.array(z.object({ machine: z.string(), incarnation: z.number(), mark: z.number() })),
-  /** Some events belong to runs that another machine has taken. */
+  /** Whether some events belong to runs that another machine is running. */
   hasGuests: z.boolean(),
-  /** The runs that begin here and continue, and those that end here and began before. */
+  /**
+   * `begun` has the runs that start in this batch and continue after it. `ended` has the runs that end in
+   * this batch and started before it.
+   */
   begun: z.array(z.string()),
   ended: z.array(z.string()),
   /** Reads by worker, and merges by storage node. */
@@ -32,7 +36,7 @@ export const closedEvents = z.object({
 });
 export type ClosedEvents = z.infer<typeof closedEvents>;
 
-/** Value ranges over runs, which let a search skip them unread. */
+/** Value ranges of a set of runs, which let a search skip the set without reading it. */
 const runBounds = z.object({
   minId: z.string(),
   maxId: z.string(),

@@ -1,5 +1,5 @@
 /**
- * The identity of a request to an endpoint, as the text that its run's record keeps for a retry
+ * Encodes the identity of an endpoint's request as a string, which its run's record keeps for a retry
  * (docs/internals/runs.md#redeliveries).
  */
 import type { RequestIdentity } from '@stormglass/runtime';

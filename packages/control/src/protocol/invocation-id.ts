@@ -1,6 +1,6 @@
 /**
- * Invocation ids. They sort by time of start, and do not repeat over restarts. In a cluster, the id of a
- * synchronous invocation ends with the machine that runs it, in the space `main`.
+ * Invocation ids. They sort by start time, and are unique across restarts. In a cluster, the id of a
+ * synchronous invocation in the space `main` ends with the machine that runs it.
  */
 import type { InvocationId, MachineId } from '@stormglass/core';
 
@@ -11,7 +11,7 @@ let lastTime = { ms: 0, text: '0' };
 
 export function invocationId(nowMs: number, random: number, machine?: MachineId): InvocationId {
   const suffix = Math.floor(random * RADIX ** SUFFIX_LENGTH).toString(RADIX);
-  // V8 takes a slow path for the digits of a number this large.
+  // Cached, because V8 uses a slow path to format a number this large.
   if (lastTime.ms !== nowMs) lastTime = { ms: nowMs, text: nowMs.toString(RADIX) };
   const id = `i${lastTime.text}${suffix.padStart(SUFFIX_LENGTH, '0')}`;
   return machine === undefined ? id : `${id}-${machine}`;
@@ -28,8 +28,8 @@ export function startedAtMsOf(id: InvocationId): number {
 }
 
 /**
- * Names the 36 ms in which a synchronous run of a cluster began; `undefined` for other runs. The history
- * indexes these periods, since their number does not grow with that of the runs.
+ * Identifies the 36 ms period in which a synchronous run of a cluster started; `undefined` for other runs.
+ * The history indexes these periods, because their number does not grow with the number of runs.
  */
 export function periodOfInvocation(id: InvocationId): string | undefined {
   const dash = id.indexOf('-');

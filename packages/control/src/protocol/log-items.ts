@@ -1,6 +1,6 @@
 /**
- * The items that a machine feeds into the joint log, and their form between machines: one to a line, so
- * that the controller parses no event that nobody looks at.
+ * The items that a machine feeds into the joint log, and their wire format. Each item is one line, so that
+ * the controller does not have to parse events that nobody reads.
  */
 import {
   encodedEntry,
@@ -45,7 +45,7 @@ function lineOf(item: LogItem): string {
       : `< ${item.mark} ${item.machine} ${item.incarnation}`;
   const { at, kind, invocation = NONE, read, space = NONE } = item;
   const place = read?.worker ?? item.mergedAt ?? item.worker ?? SERVER;
-  // A worker chooses the text of its events' space, so that could have any character.
+  // The space is text chosen by a worker and could contain any character, so its whitespace is replaced.
   const head = `${at} ${kind} ${invocation} ${read?.outcome ?? NONE} ${place}`;
   return `${head} ${space.replaceAll(/\s/gu, '?')} ${item.rawText()}`;
 }

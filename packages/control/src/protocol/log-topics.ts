@@ -20,7 +20,7 @@ export const OPEN_FEED = topic({
 
 interface Offer {
   readonly number: number;
-  /** Not called for a batch that comes again. */
+  /** Not called for a duplicate batch. */
   readonly read: () => readonly LogItem[];
   readonly replaced: ReplacedValue[];
 }

@@ -6,7 +6,7 @@ import { functionUse } from '@stormglass/runtime';
 import * as z from 'zod';
 import { QUESTION_TIMEOUT_MS, topic } from './topic.ts';
 
-/** People watch the status when a machine hangs, so it does not wait for that one. */
+/** Short, because people watch the status when a machine hangs, and it must not wait for that machine. */
 const STATUS_TIMEOUT_MS = 750;
 const CHANGE_TIMEOUT_MS = 3_000;
 /** Longer than a worker process may take to start. */
@@ -84,13 +84,16 @@ export const machineTopics = {
   }),
 };
 
-/** Asks a machine to send no more to the controller of this term. Answered when its requests are over. */
+/**
+ * Asks a machine to stop sending requests to this term's controller. Answered when its requests have
+ * finished.
+ */
 export const CONTROLLER_CLOSING = topic({
   name: 'controller.closing',
   request: z.object({
     term: z.number(),
     waitMs: z.number(),
-    /** The controller serves on, since a request has not ended in time. */
+    /** The controller keeps serving, because a request did not finish in time. */
     isCalledOff: z.literal(true).optional(),
   }),
   answer: z.null(),
@@ -104,7 +107,9 @@ export const WARM_FUNCTIONS = topic({
   timeoutMs: 120_000,
 });
 
-/** Asks a machine to open its endpoints' port, and says whether it keeps trying if that is taken. */
+/**
+ * Asks a machine to open its endpoints' port. The request says whether to keep trying if the port is in use.
+ */
 export const OPEN_ENDPOINTS = topic({
   name: 'endpoints.open',
   request: z.boolean(),

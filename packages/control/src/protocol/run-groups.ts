@@ -1,5 +1,5 @@
 /**
- * The group of a run that somebody has to settle: its DAG or function, its node and its cause.
+ * Groups the runs that need attention by their DAG or function, their node and their cause.
  */
 import { groupNodeOf } from '@stormglass/contract';
 import { copyOfText, type Failure, type InvocationId } from '@stormglass/core';
@@ -11,7 +11,9 @@ import { isTrial, type RunRecord } from './run-record.ts';
 
 export interface Group {
   readonly id: string;
-  /** `succeeded` for a concern, whatever the status of its runs, so that its id stays while they continue. */
+  /**
+   * Always `succeeded` for a concern, whatever the status of its runs, so that the group's id stays stable.
+   */
   readonly status: 'suspended' | 'failed' | 'succeeded';
   readonly concern?: Pick<Concern, 'type' | 'host'> | undefined;
   readonly target: Pick<Program, 'kind' | 'id' | 'name'>;
@@ -27,11 +29,14 @@ export interface Member {
   readonly group: Group;
   /** The cause with its numbers and ids. */
   readonly text: string;
-  /** A handler has taken the failure on, or a call was refused, which its caller can repeat or correct. */
+  /**
+   * Set if a handler has taken over the failure, or if a call was refused and its caller can retry or correct
+   * it.
+   */
   readonly needsNobody?: true;
   /** Set for a failed run that a redelivery may supersede. */
   readonly deliveryKey?: string | undefined;
-  /** These four for a concern. */
+  /** These four fields are set only for a concern. */
   readonly keepsWholeRun?: boolean;
   readonly passesToRetry?: boolean;
   readonly runStatus?: string;
@@ -46,7 +51,7 @@ const WORD = /[\p{L}\p{N}_]+(?:[-.:,/][\p{L}\p{N}_]+)*/gu;
 const withoutIds = (text: string): string =>
   text.replaceAll(ADDRESS, '…').replaceAll(WORD, (word) => (/\p{N}/u.test(word) ? '…' : word));
 
-/** Saves the hash, and lets the runs of a group share one object. */
+/** A cache that avoids recomputing the hash, and lets the runs of a group share one object. */
 const groups = new LRUCache<string, Group>({ max: 1_000 });
 
 function memberOf(
@@ -79,14 +84,14 @@ function memberOf(
   };
 }
 
-/** The failure of a run whose caller is told, with 400, that its value for a parameter does not fit. */
+/** The failure of a run whose caller gets a 400 because its value for a parameter is invalid. */
 export const asRefusedValue = (failure: Failure, trigger: string): Failure => ({
   ...failure,
   type: 'invalid-request',
   trigger,
 });
 
-/** Whether {@link asRefusedValue} has made this failure. No other failure of a run has all three. */
+/** Whether {@link asRefusedValue} made this failure. No other failure of a run has all three fields. */
 export const isRefusedValue = ({
   type,
   trigger,
@@ -94,7 +99,7 @@ export const isRefusedValue = ({
 }: Pick<Failure, 'type' | 'trigger' | 'parameter'>): boolean =>
   type === 'invalid-request' && trigger !== undefined && parameter !== undefined;
 
-/** Whether a run that has ended with this failure needs no action. A handler that fails needs somebody. */
+/** Whether a run that ended with this failure needs no action. A handler that fails does need attention. */
 export const needsNobody = (
   { related, isAccepted }: Pick<RunRecord, 'related' | 'isAccepted'>,
   failure: Pick<Failure, 'type' | 'limit' | 'trigger' | 'parameter'>,
@@ -116,7 +121,8 @@ function failedMemberOf(run: RunRecord): Member {
   const thrown = type === 'function-failed' && error?.message ? error : undefined;
   const name = thrown?.name === undefined || thrown.name === 'Error' ? '' : `${thrown.name}: `;
   const whole = thrown === undefined ? detail : name + thrown.message;
-  // Cut twice, so that ids of different lengths do not move the end.
+  // Truncate before and after removing ids, so that ids of different lengths do not change where the text
+  // ends.
   const cause = withoutIds(whole.slice(0, 2 * CAUSE_LENGTH_MAX));
   const cut = (text: string): string =>
     text.length > CAUSE_LENGTH_MAX ? `${text.slice(0, CAUSE_LENGTH_MAX).toWellFormed()}…` : text;
@@ -130,13 +136,13 @@ function failedMemberOf(run: RunRecord): Member {
     : member;
 }
 
-/** A retry accounts for the keyed requests of its run, and knows no other reason for a concern. */
+/** Whether a retry takes over the concern. A retry accounts only for its run's keyed requests. */
 export const passesToRetry = ({ type, cases = [] }: Concern): boolean =>
   type === 'repeated-request' && !cases.some((caseId) => isKeylessCase(caseId));
 
 /**
- * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Only the reasons that edition 2027 had at its
- * release do, since operators rely on that limit to delete the data of all other runs.
+ * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Only the reasons that existed when edition
+ * 2027 was released do, because operators rely on that limit to delete the data of all other runs.
  */
 const keepsWholeRun = (
   { status }: RunRecord,

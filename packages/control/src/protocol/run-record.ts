@@ -11,13 +11,13 @@ export interface Retry {
   readonly failure: Failure;
   /** The attempts up to that fault. */
   readonly attempts: number;
-  /** The validations that it has lost, once it has sent an unsafe request. */
+  /** The number of validations that the run has lost, once it has sent an unsafe request. */
   readonly lostValidations?: number | undefined;
-  /** When the pause after it ends, in milliseconds since 1970. */
+  /** When the backoff after the fault ends, in milliseconds since 1970. */
   readonly atMs: number;
 }
 
-/** The draft that a request has brought, as JSON texts. Both are empty in a list. */
+/** The draft that was sent with a request, as JSON text. Both fields are empty in a list. */
 export interface RecordedDraft {
   readonly sent: string;
   /** Its DAG and functions as `GET /invocations/{id}/program` shows them. */
@@ -26,10 +26,10 @@ export interface RecordedDraft {
 
 export interface RunRecord {
   readonly id: InvocationId;
-  /** Grows with the time of the start, also over restarts; the page cursor. */
+  /** Increases with the start time, even across restarts. Used as the page cursor. */
   readonly ordinal: number;
   readonly program: Program;
-  /** As hidden as the arguments. */
+  /** Masked like the arguments. */
   readonly name?: string | undefined;
   /** The name of the trigger that started the run. */
   readonly trigger?: string | undefined;
@@ -54,7 +54,10 @@ export interface RunRecord {
   readonly attempts: number;
   readonly workers: readonly WorkerId[];
   readonly isTraced: boolean;
-  /** The run was answered with 202. Its caller depends on the record, so it outlasts its first block. */
+  /**
+   * Whether the run was answered with 202. Its caller depends on the record, so the record outlasts its first
+   * block.
+   */
   readonly isAccepted: boolean;
   /**
    * For an endpoint's accepted run that has ended: whether its caller was still waiting for the result. If not,
@@ -65,7 +68,10 @@ export interface RunRecord {
   readonly firstBlock: number;
   /** Empty for runs of earlier releases. */
   readonly arguments: string;
-  /** A value of `arguments` was not kept. Stored for a failed run, and where they have {@link NOT_KEPT}. */
+  /**
+   * Whether a value of `arguments` was not kept. Stored for a failed run, and if they contain
+   * {@link NOT_KEPT}.
+   */
   readonly lacksArguments?: boolean | undefined;
   /** `result`, `results` or `error`; empty where there is none. */
   readonly outputField: string;
@@ -74,7 +80,7 @@ export interface RunRecord {
   /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
   readonly output: readonly string[];
   readonly session: string;
-  /** These five are not stored in the record. */
+  /** These five fields are not stored in the record. */
   readonly concerns?: readonly Concern[] | undefined;
   readonly retriedBy?: InvocationId | undefined;
   readonly superseded?: Supersession | undefined;
@@ -90,7 +96,7 @@ export interface RunRecord {
   readonly waits?: readonly OpenWait[] | undefined;
 }
 
-/** ASCII's separators of records and of units: JSON text has neither. */
+/** The ASCII record and unit separators. Neither can appear in JSON text. */
 export const RECORD_SEPARATOR = '\u001E';
 const UNIT = '\u001F';
 
@@ -105,7 +111,7 @@ const KEY_SOURCE_WORD = NOMINAL_START_WORD + 1;
 const DELIVERY_KEY_WORD = KEY_SOURCE_WORD + 1;
 const AWAITED_WORD = DELIVERY_KEY_WORD + 1;
 
-/** The words that most runs do without. */
+/** The optional words of the stored form, which most runs omit. */
 function optionalText({
   trigger,
   startedBy,
@@ -154,7 +160,7 @@ const headText = (run: RunRecord): string =>
 export const nominalStartOf = (run: Pick<RunRecord, 'startedAtMs' | 'nominalStartMs'>): number =>
   run.nominalStartMs ?? run.startedAtMs;
 
-/** The text with which `cloud.invocation.key` begins in all runs of this one's family. */
+/** The prefix of `cloud.invocation.key` in all runs of this run's family. */
 export const keySourceOf = ({ id, related }: Pick<RunRecord, 'id' | 'related'>): string =>
   related?.keySource ?? related?.firstRun ?? id;
 
@@ -164,21 +170,23 @@ export const hasRunEnded = ({ status }: Pick<RunRecord, 'status'>): boolean =>
 export const hasRunFailed = ({ status }: Pick<RunRecord, 'status'>): boolean =>
   status === 'failed' || status === 'cancelled';
 
-/** The JSON text in the place of a value that the history has not kept. A caller may send this text too. */
+/**
+ * The JSON text that replaces a value which the history did not keep. A caller may also send this same text.
+ */
 export const NOT_KEPT = '"[not kept]"';
 
-/** A record from before the field has only the text that stands in for such a value. */
+/** Whether an argument was not kept. Records older than the field have only the placeholder text. */
 export const lacksArguments = (run: RunRecord): boolean =>
   run.lacksArguments ?? run.arguments.includes(NOT_KEPT);
 
-/** Whether {@link NOT_KEPT} in `arguments` stands in for a value; `undefined` if they do not have that text. */
+/** Whether {@link NOT_KEPT} in `arguments` is really a placeholder; `undefined` if they do not contain it. */
 export function lacksShownArguments(run: RunRecord): boolean | undefined {
   if (!run.arguments.includes(NOT_KEPT)) return undefined;
   // A retry also shows the arguments of the nodes that it did not run again, which its field does not cover.
   return run.related?.retryOf !== undefined || lacksArguments(run);
 }
 
-/** Whether the run only tried something out. Such runs are not traffic. */
+/** Whether the run was only a draft or a dry run. Such runs do not count as traffic. */
 export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>
   draft !== undefined || isDryRun === true;
 

@@ -47,7 +47,7 @@ const runBatch = z.object({
   duplicates: z.array(z.string()),
   /** A controller may have received the batch already. */
   isRepeated: z.boolean(),
-  /** Runs for which the machine had no room while it waited for a controller. */
+  /** The number of records that the machine dropped because its backlog was full. */
   lost: z.number(),
 });
 export type RunBatch = Omit<z.infer<typeof runBatch>, 'runs'> & {
@@ -69,8 +69,8 @@ const closedRunBatch = runBatch.pick({ lost: true }).extend({ closed: closedRuns
 export type ClosedRunBatch = z.infer<typeof closedRunBatch>;
 
 /**
- * To the controller: such records, closed and for the first time. Answered with `false` if it has to look at
- * each, and has taken none.
+ * To the controller: the first delivery of such records, in closed form. Answered with `false` if the
+ * controller needs the individual records, in which case it has stored none.
  */
 export const RUNS_CLOSED = topic({
   name: 'runs.closed',
@@ -94,7 +94,10 @@ export const LIST_RUNNING = topic({
   timeoutMs: QUESTION_TIMEOUT_MS,
 });
 
-/** To a machine that drains. Answered with the calls that have outlasted its term, and their first blocks. */
+/**
+ * To a draining machine. Answered with the calls that outlasted its term as controller, and their first
+ * blocks.
+ */
 export const LIST_STARTS = topic({
   name: 'runs.starts',
   request: z.null(),
@@ -116,24 +119,26 @@ const pastRun = z.object({
   consistency: z.string(),
   /** JSON text. */
   arguments: z.string(),
-  /** For a failed run: a stand-in has replaced an argument of its calls. Release 1.1.0 does not say. */
+  /** For a failed run: whether a placeholder replaced an argument of its calls. Absent in release 1.1.0. */
   lacksArguments: z.boolean().optional(),
   /** The outcomes of the DAG's own nodes, as far as the trace has them. */
   outcomes: storedOutcomes,
-  /** The nodes of whose results the trace has only the beginning. */
+  /** The nodes whose results are truncated in the trace. */
   cut: z.array(z.string()),
   /** The outcomes that the last segment of a failed run was given; absent if they were not kept. */
   given: storedOutcomes.optional(),
   related: relatedRuns.optional(),
-  /** It has failed for its response, so its retry must not commit the same. */
+  /**
+   * The run was rolled back because of its response's status, so its retry must not commit such a response.
+   */
   isRolledBack: z.boolean().optional(),
-  /** It has called `cloud.commit()`, so it must not run again. */
+  /** The run called `cloud.commit()`, so it must not run again. */
   hasCommitted: z.boolean().optional(),
-  /** It has failed while a shield held back its cancellation. */
+  /** The run failed while a shield was delaying its cancellation. */
   cancellationPending: z.boolean().optional(),
   /** For a failed run: its DAGs, the `family` of its end, and the calls with a traced unsafe request. */
   dags: z.array(storedDag).optional(),
-  /** `cloud.invocation.startedAt`, which its retry takes over. A machine of 1.2.0 does not tell it. */
+  /** `cloud.invocation.startedAt`, which the run's retry inherits. A machine on 1.2.0 does not send it. */
   nominalStartMs: z.number().optional(),
   family: z.string().optional(),
   senders: z.array(z.string()).optional(),
@@ -145,7 +150,7 @@ const pastRun = z.object({
   trigger: z.string().optional(),
   /** The newest run of its family, if it has been retried. */
   newest: z.string().optional(),
-  /** When another run with its idempotency key has done its work, in milliseconds since 1970. */
+  /** When another run with the same idempotency key did this run's work, in milliseconds since 1970. */
   supersededAtMs: z.number().optional(),
 });
 export type PastRun = z.infer<typeof pastRun>;
@@ -207,7 +212,7 @@ export type RetryAnswer =
   | z.infer<typeof submission>
   | { readonly status: 'joined'; readonly run: RunRecord };
 
-/** One of the three is there. */
+/** Exactly one of the three fields is set. */
 const retryAnswer = z.object({
   failure: storedAnswer.shape.failure,
   submission: submission.optional(),
@@ -258,7 +263,7 @@ const handling = z.object({
 });
 export type Handling = z.infer<typeof handling>;
 
-/** To the controller: failures of synchronous runs. A batch that comes twice counts once. */
+/** To the controller: failures of synchronous runs. A duplicate batch is counted once. */
 export const REPORT_FAILURES = topic({
   name: 'runs.failures',
   request: z.object({ batch: z.string(), notices: z.array(failureNotice).readonly() }),
@@ -274,7 +279,7 @@ export const START_HANDLER = topic({
     encode: (value, records) => records(handling).encode(value),
     decode: (body, records) => records(handling).decode(body),
   }),
-  // Absent if the store has refused it for now.
+  // Absent if the store has temporarily refused it.
   answer: z.literal(true).optional(),
 });
 
@@ -282,7 +287,7 @@ export const START_HANDLER = topic({
 export const ADD_CONCERN = topic({
   name: 'runs.concern',
   request: z.object({ id: z.string(), concern }),
-  // Absent if the store has refused it for now.
+  // Absent if the store has temporarily refused it.
   answer: z.literal(true).optional(),
 });
 
@@ -299,18 +304,20 @@ const assignment = z.object({
   traceparent: z.string().optional(),
   ...trialFields,
   program: storedDefinitions.extend({ isOnlyForNodes: z.boolean().optional() }).optional(),
-  /** The controller sends it again after a fault of the platform. Earlier releases do not. */
+  /** Whether the controller resends it after a platform fault. Earlier releases do not. */
   isAccepted: z.boolean().optional(),
   sharesKey: z.boolean().optional(),
   earlier: earlierAttempts.optional(),
   secrets: readableSecrets.optional(),
-  /** Another machine had it, and may have committed it. */
+  /** Whether it was assigned to a machine before, which may have committed it. */
   isRepeated: z.boolean(),
-  /** It was cancelled while no machine could be told. */
+  /** Whether it was cancelled while no machine could be notified. */
   isCancelled: z.boolean(),
-  /** A deploy may have changed its keys, so it only joins a try that is in progress, or gets its answer. */
+  /**
+   * A deploy may have changed its keys, so it may only join a try in progress or fetch an existing answer.
+   */
   mustNotStart: z.boolean().optional(),
-  /** The controller has responses to requests that it sent before. */
+  /** Whether the controller has responses to requests that this invocation sent earlier. */
   hasResponses: z.boolean().optional(),
   tryNumber: z.number().optional(),
   shield: z.string().optional(),
@@ -320,7 +327,9 @@ export type Assignment = z.infer<typeof assignment>;
 const assignedAnswer = storedAnswer.extend({ isRecalled: z.literal(true).optional() });
 
 export interface AssignedAnswer extends InvocationAnswer {
-  /** Storage had it. The scheduler that has committed it may not have lived to tell the trace. */
+  /**
+   * The answer was found in storage. The scheduler that committed it may have died before writing the trace.
+   */
   readonly isRecalled?: true | undefined;
 }
 
@@ -345,8 +354,8 @@ export const ASSIGN = topic({
 });
 
 /**
- * To a machine, while a schedule's run is timed. Answered with whether it can read from the engine, and
- * reaches the other machines.
+ * To a machine, while a schedule's run is being timed. Answered with whether it can read from the database
+ * and reach the other machines.
  */
 export const PROBE = topic({
   name: 'machine.probe',
@@ -370,12 +379,14 @@ const placedCall = z.object({
   id: z.string(),
   /** The id of its function or DAG. */
   of: z.string(),
-  /** The path of each limit's key that it has a value at, with that value. */
+  /** For each limit whose key the call has a value for: the key's path and that value. */
   keys: z.array(z.tuple([z.string(), z.string()])),
 });
 export type PlacedCall = z.infer<typeof placedCall>;
 
-/** To a machine that drains. Answered with the calls that have a place under a limit from its own term. */
+/**
+ * To a draining machine. Answered with the calls that hold a place under a limit from its term as controller.
+ */
 export const LIST_PLACED = topic({
   name: 'limits.placed',
   request: z.null(),

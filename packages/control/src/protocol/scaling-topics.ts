@@ -5,7 +5,9 @@ import { shownObjective } from '@stormglass/contract';
 import { topic } from './topic.ts';
 import * as z from 'zod';
 
-/** The subject that all calls of `main` have, beside `functions/NAME` or `dags/NAME`. */
+/**
+ * The subject under which all calls of `main` are counted, in addition to `functions/NAME` or `dags/NAME`.
+ */
 export const CLUSTER = 'cluster';
 
 const callTimes = z.object({
@@ -16,7 +18,7 @@ const callTimes = z.object({
   storingUs: z.number(),
   /** Sleeping, and waiting for a response or a message. */
   outsideUs: z.number(),
-  /** The function that computed longest in a call; the name is that of the first. */
+  /** The function that computed longest in a call. In a sum of calls, the name comes from the first call. */
   heaviest: z.string(),
   heaviestUs: z.number(),
 });
@@ -28,13 +30,16 @@ const report = z.object({
   spanMs: z.number(),
   /** The calls that have arrived, refused ones too. */
   calls: z.number(),
-  /** The computing that they need. */
+  /** The compute time that those calls need. */
   workMs: z.number(),
   storageMs: z.number(),
-  /** The calls that it can compute at a time. */
+  /** How many calls the machine can compute in parallel. */
   threads: z.number(),
   pool: z.object({ workers: z.number(), computing: z.number(), waiting: z.number() }),
-  /** The cluster, and what has an objective. `offered` and `refused` count at the gate of SLAs. */
+  /**
+   * The cluster, and each function or DAG with an objective. `offered` and `refused` are counted at the SLA
+   * check.
+   */
   subjects: z.array(
     z.object({
       of: z.string(),
@@ -54,10 +59,10 @@ const verdict = z.object({
 });
 export type Verdict = z.infer<typeof verdict>;
 
-/** A machine that hangs must not hold up the others' figures. */
+/** Short, so that a machine that hangs does not delay the other machines' reports. */
 export const SCALING_TIMEOUT_MS = 750;
 
-/** To a machine, which then begins to count again. */
+/** To a machine, which then resets its counts. */
 export const GET_REPORT = topic({
   name: 'scaling.report',
   request: z.null(),

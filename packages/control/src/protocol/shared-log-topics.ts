@@ -14,7 +14,7 @@ const outageReport = z.object({
   /** The silent process and the reporting one, each as `m2.1`. */
   member: z.string(),
   reporter: z.string(),
-  /** The machine was heard again, or had only stopped in order. */
+  /** The machine responded again, or had only stopped gracefully. */
   isWithdrawn: z.boolean(),
   silentAtMs: z.number(),
   lostAtMs: z.number().nullish(),

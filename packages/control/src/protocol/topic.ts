@@ -1,13 +1,13 @@
 /**
- * The one kind of call between machines: a topic with the schemas of its request and its answer.
+ * Defines topics, which all calls between machines use. A topic has schemas for its request and its answer.
  */
 import type { Codec } from '@stormglass/runtime';
 import type * as z from 'zod';
 
-/** Gives the encoding of stored records for a schema. Unlike a link's, it keeps maps. */
+/** Returns the stored-record codec for a schema. Unlike a link's encoding, it preserves maps. */
 export type RecordCodecs = <T>(schema: z.ZodType<T>) => Codec<T>;
 
-/** A value that travels in another form than its handler has it in. */
+/** A value whose wire form differs from the form that its handler uses. */
 export interface Encoded<T> {
   /** The schema of the body, then those of the records in it. */
   readonly schemas: readonly z.ZodType[];
@@ -19,7 +19,7 @@ export interface Encoded<T> {
 export type Payload<T> = z.ZodType<T> | Encoded<T>;
 
 export interface Topic<Request, Answer> {
-  /** Never changes. An earlier release answers no topic that it lacks. */
+  /** Must never change. An earlier release does not answer a topic that it does not know. */
   readonly name: string;
   readonly request: Payload<Request>;
   readonly answer: Payload<Answer>;
@@ -42,5 +42,5 @@ export const encoded = <T, Body>(form: {
 
 export const isEncoded = <T>(payload: Payload<T>): payload is Encoded<T> => 'schemas' in payload;
 
-/** The time that a question waits for a machine that hangs. */
+/** How long a query waits for a machine that hangs. */
 export const QUESTION_TIMEOUT_MS = 2_000;

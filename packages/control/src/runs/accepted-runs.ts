@@ -1,6 +1,6 @@
 /**
- * Connects the table of accepted runs with the world: sends its segments to schedulers, carries out the
- * effects of its steps, and fills it after a restart.
+ * Connects the table of accepted runs to the rest of the system. Sends segments to schedulers, carries out
+ * the effects of each step, and refills the table after a restart.
  */
 import { logEntry } from '@stormglass/contract';
 import {
@@ -88,9 +88,9 @@ import { lostSecretIn, lostSecretOf, mapGiven, openWaitsOf, withState } from './
 
 export interface AcceptedRunsDependencies {
   readonly cluster: ControlCluster;
-  /** No run starts after it has ended. Its timers end pauses and waits. */
+  /** No run starts after this scope has ended. Its timers end backoffs and waits. */
   readonly scope: Scope;
-  /** The life of the machine's synchronous calls, which may outlast its term. */
+  /** The lifetime of the machine's synchronous calls, which may outlast its term. */
   readonly scopeOfCalls: Scope;
   readonly schedulers: Schedulers;
   /** How many invocations a scheduler takes at a time. */
@@ -107,7 +107,7 @@ export interface AcceptedRunsDependencies {
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
   readonly facts?: SegmentFacts | undefined;
-  /** A segment has ended, under this id. */
+  /** Called with a segment's id when it has ended. */
   readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
   /** `isAccepted`: the invocation was answered with 202. */
   readonly onSettled: (record: InvocationRecord, isAccepted: boolean) => void;
@@ -214,7 +214,10 @@ export class AcceptedRuns {
     return this.#isLeading && !this.#deps.scope.signal.aborted;
   }
 
-  /** The runs that can be suspended and have not ended. It counts earlier starts' only in a limited space. */
+  /**
+   * The number of unfinished runs that can be suspended. Only a limited space counts those from before a
+   * restart.
+   */
   get withWaits(): number {
     return this.#withWaits;
   }
@@ -222,7 +225,7 @@ export class AcceptedRuns {
   readonly isOnHold = ({ program }: Pick<Run, 'program'>): boolean =>
     this.#deps.holds.isOn(program);
 
-  /** Whether a hold keeps the run's segment from beginning. One that a machine has continues. */
+  /** Whether a hold keeps the run's segment from starting. A segment that a machine already has continues. */
   isWaitingOnHold(run: Run): boolean {
     const { state } = run;
     const isUnsent = 'segment' in state && state.segment.machine === undefined;
@@ -235,7 +238,7 @@ export class AcceptedRuns {
     if (boundsOf(cluster) !== undefined) this.#withWaits += await countSuspended(cluster.ownStore);
     catalog.onChanged(() => {
       this.limits.review();
-      // A hold follows the name of a deleted definition only while no rename has led that away.
+      // A hold on a deleted definition applies to its name, so a rename can release runs.
       if (holds.all().length > 0) this.#release();
     });
     holds.onChange(() => this.#release());
@@ -253,7 +256,8 @@ export class AcceptedRuns {
   }
 
   /**
-   * Call when the term has ended. The duplicates that wait for a run here then continue as on any machine.
+   * Call when the term has ended. Duplicate requests waiting for a run here then proceed as on any other
+   * machine.
    */
   releaseKeys(): void {
     for (const { saved } of this.table.all(true))
@@ -289,12 +293,12 @@ export class AcceptedRuns {
     }
   }
 
-  /** Whether a try of the run's segment has sent an unsafe request, also under an earlier controller. */
+  /** Whether any try of the run's segment has sent an unsafe request, even under an earlier controller. */
   hasSent(run: Run): boolean {
     return this.sendersOf(run).length > 0;
   }
 
-  /** The paths of the calls that have. */
+  /** The paths of the segment's calls that have sent an unsafe request. */
   sendersOf(run: Run): readonly string[] {
     return this.#deps.facts?.sentBy(segmentIdOfRun(run))?.senders ?? [];
   }
@@ -305,7 +309,7 @@ export class AcceptedRuns {
     return run !== undefined && segmentOf(run) !== undefined && segmentIdOfRun(run) === segment;
   }
 
-  /** The texts of parts in which the segment's run has the results of items. */
+  /** Loads the parts in which the segment's run has saved item results. */
   async loadParts(segment: InvocationId, parts: readonly string[]): Promise<LoadedParts> {
     const { unseal } = this.#deps.masking;
     const { run } = segmentOfId(segment);
@@ -316,7 +320,7 @@ export class AcceptedRuns {
     return failure === undefined ? { texts } : { failure };
   }
 
-  /** Takes the answer of a scheduler, or of storage, to the run's segment. */
+  /** Handles the answer to the run's segment, from a scheduler or from storage. */
   answer(
     run: Run,
     answer: InvocationAnswer,
@@ -324,7 +328,7 @@ export class AcceptedRuns {
   ) {
     const { cluster, masking } = this.#deps;
     const { id, startedAtMs, waiting } = run.saved;
-    // No segment can follow the empty checkpoint of a fact.
+    // An answer that storage kept only as a fact has an empty checkpoint, from which no segment can continue.
     const checkpoint = isFact(answer) ? undefined : answer.checkpoint;
     const isLater = waiting !== undefined && (waiting.segment > 1 || checkpoint !== undefined);
     const signed = forClient(
@@ -344,14 +348,17 @@ export class AcceptedRuns {
       ...(openMarks && { openMarks }),
     };
     if (!isMarked(marked)) return this.table.send(id, { type, answer: taken });
-    // The store may refuse the concerns, so the run's record has the marks too.
+    // Save the marks in the run's record too, because the store may refuse the concerns.
     const masked = this.concerns.maskedMarks(id, marked);
     return this.concerns
       .noteMarks(id, masked, true)
       .then(() => this.table.send(id, { type, answer: { ...taken, ...masked } }));
   }
 
-  /** Removes the record of an ended run, once the next controller would not need it for the run's mark. */
+  /**
+   * Removes the record of an ended run once its marks are durable. Until then, the next controller would need
+   * it.
+   */
   removeEnded(id: InvocationId): Promise<unknown> {
     return this.concerns.afterMarks(id, () => this.table.send(id, { type: 'forgotten' }));
   }
@@ -361,7 +368,7 @@ export class AcceptedRuns {
     this.warnInLog(this.limits.missingKeysOf(program, sealed).map(missingKeyText), answer);
   }
 
-  /** @param answer that of the run's first segment, whose worker the warnings are shown at */
+  /** @param answer the answer of the run's first segment. The warnings are attributed to its worker */
   warnInLog(texts: readonly string[], answer: InvocationAnswer): void {
     const { cluster } = this.#deps;
     const { invocation, attempts: attempt, workers: [worker] = [], failure } = answer;
@@ -371,7 +378,10 @@ export class AcceptedRuns {
       cluster.emit({ kind: 'log', space, invocation, attempt, worker, level: 'warn', text });
   }
 
-  /** Lets the runs continue that no hold stops any more, in the order of their acceptance. */
+  /**
+   * Releases the runs that are on hold, in the order in which they were accepted, unless a hold still
+   * applies.
+   */
   #release(): void {
     const onHold = this.table.all(true).filter(({ state }) => state.status === 'on-hold');
     for (const { saved } of [...onHold].toSorted((a, b) => a.saved.ordinal - b.saved.ordinal))
@@ -379,7 +389,7 @@ export class AcceptedRuns {
     this.timer.lookAgain();
   }
 
-  /** Takes a queued run to a scheduler, and to another if that one is full or its machine ends. */
+  /** Sends a queued run to a scheduler, and to another if that scheduler is full or its machine is gone. */
   async #carry(id: InvocationId): Promise<void> {
     const { scope, onBug } = this.#deps;
     const attempt = async (): Promise<true | undefined> => {
@@ -396,18 +406,18 @@ export class AcceptedRuns {
         this.warnOfMissingKeys(sent.run.program.id, request.arguments, reply);
         this.warnInLog(request.warnings ?? [], reply);
       }
-      // The run's place is free before its answer is saved.
+      // Not awaited, so that the run's place is freed before its answer is saved.
       void this.answer(sent.run, reply, reply.isRecalled ? 'recalled-by-machine' : 'answered');
       return true;
     };
-    // A refusal is that of a record which cannot be read for now.
+    // A store refusal means that a record is temporarily unreadable, so retry.
     await repeat(scope, () => attempt().catch(ignoreRefusal)).catch((error: unknown) => {
       onBug(error);
       void this.table.send(id, { type: 'unsendable', failure: BUG });
     });
   }
 
-  /** It sends within the run's turn, so that a later cancellation finds the segment at its scheduler. */
+  /** Sends the segment under the run's lock, so that a later cancellation finds it at its scheduler. */
   async #send(before: Run | undefined, take: Take) {
     const { catalog, schedulers, masking } = this.#deps;
     const status = before?.state.status;
@@ -424,7 +434,7 @@ export class AcceptedRuns {
     const next = isNew || status === 'queued' ? followed : undefined;
     const lostSecret = isNew && last.values === undefined && lostSecretOf(before.saved, masking);
     const failure = next?.ok === false ? next.failure : lostSecret;
-    // A machine that has the segment may still succeed with it.
+    // Fail only on a new machine. A machine that already has the segment may still complete it.
     if (failure && isNew) return take({ type: 'unsendable', failure }).then(() => 'gone' as const);
     const binding = next?.ok === true ? this.#bindingOf(before, next.value) : undefined;
     const release = schedulers.reserve(machine);
@@ -438,7 +448,7 @@ export class AcceptedRuns {
       const segment = must(segmentOf(run), 'a dispatched run has a segment');
       const program = kept ?? (isPinned(run) ? await this.programs.definitionsOf(run) : undefined);
       const newest = followed?.ok === true && !isPinned(run) ? followed.value : undefined;
-      // A run that its machine may have already is not bound again, so it returns before it starts again.
+      // A run that may already be on its machine is not rebound. It must come back before it can start again.
       const isUnbound = newest?.program.text !== run.program.text || newest.earlier !== undefined;
       const mustNotStart = !isNew && !isPinned(run) && isUnbound && hasKeysInUse(run, senders);
       const checked = isUnbound ? undefined : newest.checked;
@@ -457,7 +467,7 @@ export class AcceptedRuns {
     }
   }
 
-  /** A change of the target since the run was accepted may have brought a wait. */
+  /** Binds the run to the chosen versions. The target may have gained a wait since the run was accepted. */
   #bindingOf(run: Run, { earlier, checked: _checked, ...followed }: Followed): Binding {
     const { catalog, history } = this.#deps;
     const { id, ordinal, request, waiting, isDryRun } = run.saved;
@@ -466,7 +476,7 @@ export class AcceptedRuns {
     const hasBegun = (segmentOf(run)?.retry?.attempts ?? 0) > 0 || waiting !== undefined;
     const firstBlock = hasBegun ? run.firstBlock : history.addStart(id, ordinal);
     if (earlier !== undefined) {
-      // A function's `onFailure` is looked up in its run's own record, since the catalog may have lost it.
+      // Keep a function with `onFailure` in the run's own record, because the catalog may no longer have it.
       const isOwn =
         followed.target.kind === 'function' && earlier.functions[0]?.onFailure !== undefined;
       const pin = this.programs.pinOfVersions(earlier, isOwn);
@@ -556,7 +566,9 @@ export class AcceptedRuns {
     }
   }
 
-  /** The duplicates that wait for the key's lock then find the segment's answer in storage. */
+  /**
+   * Releases the segment's idempotency key. Duplicates waiting for that lock then find its answer in storage.
+   */
   #leaveSegment(run: Run): void {
     const { cluster, masking, onSegmentEnded } = this.#deps;
     const { id, request } = run.saved;
@@ -571,7 +583,7 @@ export class AcceptedRuns {
     onSegmentEnded?.(segment);
   }
 
-  /** `undefined` if neither the segment nor one before it has left a keyed request. */
+  /** `undefined` if neither this segment nor an earlier one has recorded a keyed request. */
   #accountOf(run: Run, answer: InvocationAnswer, more?: Partial<End>): KeyedAccount | undefined {
     const { cluster, masking, facts } = this.#deps;
     const { keyedRequests: earlier } = run.saved.request ?? {};
@@ -583,7 +595,10 @@ export class AcceptedRuns {
     return new KeyedAccount(cluster, earlier && masking.unseal(earlier), records, end);
   }
 
-  /** The scheduler that has committed this answer may not have lived to mark its run. */
+  /**
+   * Recomputes the marks of a recalled answer, because the scheduler that committed it may have died before
+   * reporting them.
+   */
   #markRecalled(run: Run, answer: InvocationAnswer): Marked {
     const { request, isDryRun } = run.saved;
     if (isDryRun === true || answer.invocation !== segmentIdOfRun(run)) return {};
@@ -596,7 +611,7 @@ export class AcceptedRuns {
     const { id, request, target, related, isDryRun } = run.saved;
     if (request === undefined || isDryRun === true) return [];
     if (!this.handlers.leavesRequests({ ...request, target, related }, end, true)) return [];
-    // A checkpoint that no segment follows is a cancellation.
+    // If the run ends at a checkpoint, it was cancelled.
     const asCancelled = { hasFailed: true, checkpoint: undefined };
     const marks = answer.openMarks ?? this.#accountOf(run, answer, asCancelled)?.openMarks();
     return (
@@ -622,7 +637,7 @@ export class AcceptedRuns {
     };
   }
 
-  /** Masked now, since the next controller does not know the caller's credentials. */
+  /** Masks the retry data now, because the next controller does not know the caller's credentials. */
   readonly #forRetryOf: StepContext['forRetryOf'] = (run, last, committed) => {
     const { masking } = this.#deps;
     const { id, request, waiting, isDryRun } = run.saved;
@@ -642,7 +657,10 @@ export class AcceptedRuns {
     );
   }
 
-  /** A retry must not continue with a mark in place of a secret's value. */
+  /**
+   * The outcomes for a retry. Drops them if a secret was lost, so that a retry never uses a placeholder as
+   * its value.
+   */
   #givenForRetry(run: Run, checkpoint: GivenOutcomes | undefined): ReturnType<typeof keptGiven> {
     const { masking } = this.#deps;
     const { request } = run.saved;
@@ -672,11 +690,11 @@ export class AcceptedRuns {
     const running = await schedulers.findRunning();
     const ids = all.map(({ id }) => id);
     const recorded = new Set(await history.reader()?.known(ids).catch(ignoreRefusal));
-    // Their answers are looked up together, and they enter the queue in their order.
+    // Look up the answers concurrently, but queue the runs in their original order.
     let last: Promise<unknown> = Promise.resolve();
     for (const [index, saved] of all.entries()) {
       const recovered = this.#recover(saved, recorded.has(saved.id), running, last);
-      // One record that cannot be recovered must not fail this start, and every later one.
+      // A single unrecoverable record must not make this and every later startup fail.
       last = Promise.all([last, recovered.catch(ignoreRefusal).catch(onBug)]);
       if ((index + 1) % RECOVERED_AT_ONCE_MAX === 0) await last;
     }
@@ -693,7 +711,7 @@ export class AcceptedRuns {
     const { cluster, catalog, history, masking } = this.#deps;
     const { id, request, waiting, answer, forRetry } = stored;
     this.answers.onAccepted(id);
-    // The records of the first releases have neither.
+    // Records from the first releases have neither a program nor an ordinal.
     const program =
       stored.program === undefined
         ? await catalog.archiveUnversioned(stored.target)
@@ -713,7 +731,8 @@ export class AcceptedRuns {
         cluster.emit({
           ...finishedEvent(segmentIdOfRun(ended), cluster.space, answer),
           ...forRetry,
-          // Only a segment that has sent has `keyedRequests`. Of earlier ones the record tells nothing.
+          // `keyedRequests` is set only if the last segment sent a request. The record says nothing about
+          // earlier segments.
           mayLackRequests: forRetry.keyedRequests !== undefined || (waiting?.segment ?? 1) > 1,
         });
       const record = this.#records.end(recordOf(masking, ended), answer);
@@ -726,8 +745,8 @@ export class AcceptedRuns {
     const run: Run = { ...ended, state: { status: 'recalling', segment } };
     if (waiting?.unrecorded !== undefined) masking.beginRun(id, waiting.unrecorded);
     this.table.restore(run);
-    // The segment may have committed just before the crash. If storage cannot tell now, or a repeated request
-    // has taken the key's lock, it is sent all the same: storage lets only one commit take effect.
+    // The segment may have committed just before the crash. If storage cannot tell now, or a duplicate
+    // request holds the key's lock, send the segment anyway. Storage lets only one commit take effect.
     let isUnsure = true;
     const found = await cluster.gateway.idempotency
       .runOnce<InvocationAnswer | undefined>(request.identity, segmentIdOfRun(run), {

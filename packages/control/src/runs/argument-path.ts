@@ -5,12 +5,12 @@ import { ownMemberOf, valueAtSteps } from '@stormglass/core';
 import type { ArgumentMap } from '@stormglass/runtime';
 import type { DefinitionKind } from '../protocol/program.ts';
 
-/** The run reads a reference only later, so here its key stands for it. */
+/** A reference is read only later, by the run, so its key is returned instead of its value. */
 export type ValueAtPath =
   | { readonly value: unknown }
   | { readonly ref: string; readonly isInside: boolean };
 
-/** The names of headers have no case. */
+/** Header names are case-insensitive. */
 function memberOf(holder: unknown, name: string, outer: string | undefined): unknown {
   const isOfHeaders = outer === 'headers' && typeof holder === 'object' && holder !== null;
   const spellings = isOfHeaders ? Object.keys(holder) : [];

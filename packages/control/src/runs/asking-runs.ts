@@ -1,6 +1,6 @@
 /**
- * The groups of the runs that wait with a prompt. Those of a DAG are read when somebody first asks for them.
- * From then on only the runs that have changed are read.
+ * The groups of the runs that wait with a prompt. A DAG's runs are read when they are first requested. After
+ * that, only the runs that have changed are read.
  */
 import { oneAtATime } from '@stormglass/core';
 import { isOfTargets, type TargetFilter } from '../ports/run-filter.ts';
@@ -9,11 +9,11 @@ import type { RunRecord } from '../protocol/run-record.ts';
 import type { Cohort } from './cohorts.ts';
 
 const PAGE = 500;
-/** After this many changes without a question, reading all runs again is no dearer. */
+/** After this many changes without a query, rereading all runs costs no more than reading the changes. */
 const CHANGED_MAX = 20_000;
 
 interface Source {
-  /** `undefined` while nobody knows them. */
+  /** `undefined` while the index of cohorts is incomplete. */
   readonly cohorts: () => Promise<readonly Cohort[] | undefined>;
   /** The runs of these cohorts, and maybe others. */
   readonly pagesOf: (isOf: (cohort: Cohort) => boolean) => AsyncIterable<readonly RunRecord[]>;
@@ -46,7 +46,7 @@ export class AskingRuns {
     this.#source = source;
   }
 
-  /** Call when a write of the run's records has ended, even with a refusal: it may have taken effect. */
+  /** Call after every write of the run's records, even a refused one, which may still have taken effect. */
   onWritten(dag: string, ordinal: number): void {
     if ((this.#known?.changed.set(ordinal, dag).size ?? 0) > CHANGED_MAX) this.#known = undefined;
   }

@@ -1,6 +1,6 @@
 /**
- * Runs the accepted invocations that the controller gives to this machine. One that comes again, after a
- * broken link or from the next controller, gets the first answer, unless that was a fault of the platform.
+ * Runs the accepted invocations that the controller assigns to this machine. A duplicate assignment, after a
+ * broken link or from the next controller, gets the first answer, unless that answer was a platform fault.
  */
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Machines } from '../ports/machines.ts';
@@ -44,7 +44,7 @@ interface Run {
 
 interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure'> {
   readonly marked: Pick<InvocationAnswer, 'marks' | 'openMarks' | 'withdrawn' | 'repeatedRequest'>;
-  /** The idempotency key of that try. After the timeout of a synchronous call, a run has another. */
+  /** The idempotency key of that try. A run gets a different key after a synchronous call times out. */
   readonly key: string;
 }
 
@@ -52,14 +52,17 @@ export class AssignedRuns {
   readonly #isReady: () => boolean;
   readonly #client: ControlCluster['client'];
   readonly #running = new Map<InvocationId, Run>();
-  /** The ids that the scheduler may remember, oldest first. Storage has no record of a transient failure. */
+  /**
+   * The ids that the scheduler may remember, oldest first. Needed because storage does not record transient
+   * failures.
+   */
   readonly #ended = new Map<InvocationId, Ended>();
   #lookingUp = 0;
   readonly #signal: AbortSignal;
 
   /**
    * Answers the controller until `signal` aborts.
-   * @param isReady whether the machine has all that a function may ask for
+   * @param isReady whether the machine has all the settings that a function may need
    */
   constructor(
     { calls }: Machines,
@@ -80,7 +83,7 @@ export class AssignedRuns {
     return !this.#signal.aborted && this.#running.has(id);
   }
 
-  /** Whether the controller had responses of the invocation when it gave it to this machine. */
+  /** Whether the controller had recorded responses for the invocation when it assigned it to this machine. */
   hasResponses(id: InvocationId): boolean {
     return this.#running.get(id)?.hasResponses === true;
   }
@@ -98,7 +101,7 @@ export class AssignedRuns {
     return run.answer;
   }
 
-  /** Those that are being looked up may reach the scheduler too. */
+  /** Counts the invocations being looked up, because they may reach the scheduler too. */
   #hasRoom(): boolean {
     return this.#client.unansweredInvocations + this.#lookingUp < INVOCATIONS_MAX;
   }
@@ -116,7 +119,8 @@ export class AssignedRuns {
       const first = await this.#earlierAnswer(assignment);
       if (first !== undefined) return first;
     }
-    // A new controller does not know of the attempts here, and this scheduler takes no number twice.
+    // A new controller does not know about the attempts made here, and this scheduler refuses a repeated
+    // attempt number.
     const { attempts = 0, failure } = this.#ended.get(id) ?? {};
     if (assignment.mustNotStart === true)
       return {
@@ -161,13 +165,14 @@ export class AssignedRuns {
       const mayRunAgain = assignment.isAccepted === true && isPlatformFault(ended?.failure);
       if (ended?.key !== identity.key || mayRunAgain) return undefined;
       if (ended.failure === undefined) return failed(ANSWER_LOST);
-      // Without its attempts the failure would pass for a refusal, which starts no handler.
+      // Include the attempts. Otherwise the failure would look like a refusal, which starts no handler.
       return { ...failed(ended.failure), attempts: ended.attempts };
     }
     if ('detail' in found) return failed(found);
     const differs = differingParts(found.identity, identity);
     if (differs.length > 0) return failed(keyReused(identity.key, differs));
-    // This machine's scheduler has told the trace of a try that it has ended so. No record has its mark.
+    // If the try ended on this machine, its scheduler already wrote the trace, and only this map has its
+    // marks.
     const ended = this.#ended.get(id);
     const isTold = ended?.key === identity.key && !isPlatformFault(ended.failure);
     return isTold ? { ...found.answer, ...ended.marked } : { ...found.answer, isRecalled: true };

@@ -1,8 +1,8 @@
 /**
- * The schedulers on which accepted runs take place: this machine's, or those of a whole cluster.
+ * The schedulers on which accepted runs execute: this machine's scheduler, or those of a whole cluster.
  *
- * A run stays with a machine whose link is down, since it may be running there. If it runs twice all the
- * same, its idempotency record lets only one of the runs take effect.
+ * A run stays assigned to a machine whose link is down, because it may be running there. If it still runs
+ * twice, its idempotency record lets only one execution take effect.
  */
 import { type InvocationId, type MachineId, must } from '@stormglass/core';
 import { type InvocationRequest, INVOCATIONS_MAX, type MachinePeer } from '@stormglass/runtime';
@@ -19,11 +19,11 @@ import type { Segment } from './run.ts';
 
 export interface Schedulers {
   readonly count: () => number;
-  /** Whether one of them would take another invocation. */
+  /** Whether any scheduler would accept another invocation. */
   readonly hasRoom: () => boolean;
   /** The machine of each segment that an earlier controller has left running. */
   readonly findRunning: () => Promise<ReadonlyMap<InvocationId, MachinePeer>>;
-  /** `last` for as long as that lives, and otherwise the least busy machine, if one is ready. */
+  /** Returns `last` if that machine is still alive, and otherwise the least busy ready machine, if any. */
   readonly place: (last: MachinePeer | undefined) => MachinePeer | undefined;
   /** Counts a run for the machine until the returned function is called, so that a burst is spread. */
   readonly reserve: (machine: MachinePeer) => () => void;
@@ -36,10 +36,13 @@ export interface Schedulers {
   readonly cancel: (machine: MachinePeer, segment: InvocationId) => void;
 }
 
-/** The place of a run that stays with this machine's gateway, also in a cluster. */
+/** The placement of a run that stays on this machine's gateway, even in a cluster. */
 export const HERE: MachinePeer = { id: '', incarnation: 0, address: '' };
 
-/** The scheduler of this machine alone. @param capacity how many invocations it takes at a time */
+/**
+ * Uses only this machine's scheduler.
+ * @param capacity how many invocations it takes at a time
+ */
 export const localSchedulers = (
   { client, gateway, machines }: Pick<ControlCluster, 'client' | 'gateway' | 'machines'>,
   hasResponses: (id: InvocationId) => boolean,
@@ -60,7 +63,10 @@ export const localSchedulers = (
 export class Assigner implements Schedulers {
   readonly #cluster: Pick<ControlCluster, 'machines' | 'gateway'>;
   readonly #machines: Machines;
-  /** The invocations that each machine has from here. Its own count is as old as its last beat. */
+  /**
+   * The invocations that this controller has sent to each machine. A machine's own count is only as fresh as
+   * its last heartbeat.
+   */
   readonly #counts = new Map<MachineId, number>();
   readonly #hasResponses: (id: InvocationId) => boolean;
 

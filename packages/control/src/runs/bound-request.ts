@@ -1,6 +1,6 @@
 /**
- * A request that is ready to run, its forms in the store, for the gateway and in lists, and its answer as a
- * client gets it.
+ * A request that is ready to run. Converts it for the store, the gateway and lists, and converts its answer
+ * for the client.
  */
 import {
   type ConsistencyLevel,
@@ -54,11 +54,11 @@ export interface BoundRequest extends Omit<
 > {
   readonly target: InvocationTarget;
   readonly consistency: ConsistencyLevel;
-  /** As its arguments have it. */
+  /** The run's name, as taken from its arguments. */
   readonly name?: string | undefined;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
-  /** Sentences about the request, for the run's log. */
+  /** Warnings about the request, for the run's log. */
   readonly warnings?: readonly string[] | undefined;
   readonly note?: InvocationRecord['note'];
   readonly related?: InvocationRecord['related'];
@@ -98,7 +98,7 @@ export function changeArguments(
   return args === request.arguments ? request : { ...request, arguments: args };
 }
 
-/** A run with a depth has a fresh session, so it sees what the run before it has committed. */
+/** Gives the request a depth, and so a fresh session, which sees what the previous run committed. */
 export const withFreshSession = <T extends Pick<InvocationRequest, 'depth'>>(request: T): T => ({
   ...request,
   depth: request.depth ?? 0,
@@ -190,7 +190,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     consistency: saved.consistency,
     startedAtMs: saved.startedAtMs,
     nominalStartMs: saved.nominalStartMs,
-    // One that ended before a restart counts as traced, so that its trace reports the events as lost.
+    // A run that ended before a restart counts as traced, so that its trace reports the events as lost.
     traced: request?.trace ?? true,
     answer: undefined,
     isDuplicate: false,
@@ -239,7 +239,8 @@ export function requestOf(
 ): InvocationRequest {
   const { signer } = cluster;
   const { sessionToken: signed, isTokenBinding } = request;
-  // After a restore, every version that is left is as new as a checkpoint's.
+  // A restore invalidates a checkpoint's token. Dropping it is safe, because every remaining version is as
+  // new as the checkpoint's.
   const isLost = isTokenBinding === true && signer.refusalOf(signed ?? '') !== undefined;
   const sessionToken = isLost ? undefined : signed;
   return {
@@ -256,9 +257,9 @@ export function requestOf(
 }
 
 /**
- * Signs the session token, and copies the results so that they do not retain the frame they came in.
- * @param segmentAtMs when the answer's segment was queued, if it is not its run's only one
- * @param acceptedAtMs is needed for the run of a note, whose id holds no time
+ * Signs the session token, and copies the results so that they do not retain the frame that they arrived in.
+ * @param segmentAtMs when the answer's segment was queued, if its run has more than one segment
+ * @param acceptedAtMs needed for the run of a note, whose id contains no time
  */
 export function forClient(
   { signer }: Pick<ControlCluster, 'signer'>,

@@ -1,5 +1,6 @@
 /**
- * Runs synchronous calls: those whose caller waits, and gets every fault. Nothing of them is saved here.
+ * Runs synchronous calls, whose caller waits for the result and receives any fault. Nothing is saved for them
+ * here.
  */
 import { fail, InFlightMap, type InvocationId, type Result, succeed } from '@stormglass/core';
 import {
@@ -29,7 +30,7 @@ import { nominalStartOf } from '../protocol/run-record.ts';
 export interface CallOptions {
   /** A call whose caller hangs up before it has begun is dropped. */
   readonly onClose?: ((listener: () => void) => () => void) | undefined;
-  /** The call has begun. */
+  /** Called when the call has started. */
   readonly onRun?: ((id: InvocationId) => void) | undefined;
   readonly unrecorded?: Unrecorded | undefined;
   readonly failureOf?: FailureOfCall | undefined;
@@ -59,7 +60,9 @@ export function submissionOf(id: InvocationId, answer: InvocationAnswer | undefi
   return isOwn ? { status: 'accepted', invocation: id } : acceptedBefore(answer.invocation);
 }
 
-/** The scheduler had no room for the call. Nine calls in ten may end so, and none of them leaves a run. */
+/**
+ * Whether the scheduler had no room for the call. Nine in ten calls may end this way, so no run is recorded.
+ */
 const isRefusal = (answer: InvocationAnswer): boolean =>
   answer.attempts === 0 && answer.failure?.type === 'overloaded';
 
@@ -112,7 +115,7 @@ export class SynchronousCalls {
     this.#pending.set(id, pending);
     onRun?.(id);
     const stopListening = onClose?.(() => {
-      // A duplicate of the request may have been answered with 202.
+      // Do not abandon the call if a duplicate request was answered with 202 and made it an accepted run.
       if (!this.#accepted.table.isBusy(id)) cluster.gateway.abandon(id);
     });
     const answer = await pending;
@@ -153,15 +156,17 @@ export class SynchronousCalls {
         const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
         if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure))
           await cluster.gateway.recordAnswer(identity, withoutMarks(reply));
-        // A duplicate that is answered with 202 makes it an accepted run.
+        // A duplicate that is answered with 202 turns the call into an accepted run. Wait until that is
+        // saved.
         while (table.isBusy(id) && table.get(id) === undefined)
           await table.withRun(id, async () => 0);
         const run = table.get(id);
         const mayContinue =
           run !== undefined && isOpenTimeOut(reply) && reply.invocation === id && !hasStreamed;
-        // The run must know what the call has sent, or it would send that again unmarked.
+        // The run must inherit the call's request records, or it would resend those requests without marking
+        // them.
         if (mayContinue && (await facts?.adopt(id, records)) !== false) {
-          // A free key would let a repeat start a second run beside this one.
+          // Record the answer, because a free key would let a duplicate start a second run beside this one.
           if (isKeyFree) await cluster.gateway.recordAnswer(identity, withoutMarks(reply));
           void this.#accepted.answer(run, reply, 'call-timed-out');
           return forClient(cluster, withFailureOfCall(invoked, failureOf));
@@ -190,7 +195,8 @@ export class SynchronousCalls {
       }
     } catch (error) {
       onBug(error);
-      // A bug may come before the call is pending, and must not end it that early.
+      // Await, because a bug may be thrown before the call is registered as pending, and it must not end
+      // before that.
       answer = await Promise.resolve(failedAnswer(record, BUG));
     } finally {
       release?.();

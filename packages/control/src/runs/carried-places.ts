@@ -1,5 +1,5 @@
 /**
- * Carries the places of synchronous calls from a controller that has handed over to the next one
+ * After a handover, transfers the places that synchronous calls hold under run limits to the next controller
  * (docs/internals/runs.md#run-limits).
  */
 import type { InvocationId } from '@stormglass/core';
@@ -11,7 +11,9 @@ import type { Topic } from '../protocol/topic.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import type { RunLimits } from './run-limits.ts';
 
-/** Answers for as long as the machine's links are open, since the start of a controller waits for that. */
+/**
+ * Answers for as long as the machine's links are open, because a starting controller waits for the answer.
+ */
 export function servePlaces(
   { calls }: Machines,
   limits: RunLimits,
@@ -24,7 +26,10 @@ export function servePlaces(
   });
 }
 
-/** Resolves when the limits count the calls that earlier controllers still run. Call before they open. */
+/**
+ * Resolves when the limits include the calls that earlier controllers are still running. Call before opening
+ * the limits.
+ */
 export async function carryPlaces(
   { machines, ports }: ControlCluster,
   limits: RunLimits,

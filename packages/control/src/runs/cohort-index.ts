@@ -1,6 +1,6 @@
 /**
- * Knows which cohorts have suspended runs, and whether the index has all of those runs. Formats before 16
- * lack it, so their runs are added in the background.
+ * Tracks which cohorts have suspended runs, and whether the index contains all suspended runs. Data formats
+ * before 16 have no such index, so their runs are added in the background.
  */
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { ignoreRefusal, skipDamaged, type StoreEntry } from '@stormglass/runtime';
@@ -28,10 +28,10 @@ export class CohortIndex {
   readonly #cluster: ControlCluster;
   readonly #counts: KeyCounts;
   readonly #inTurn = oneAtATime();
-  /** By folder. A cohort that an earlier term has left may be empty by now. */
+  /** By folder. A cohort left by an earlier term may be empty by now. */
   readonly #cohorts = new Map<string, Cohort>();
   #isComplete = false;
-  /** The store says that the index is complete. */
+  /** Whether the store has the marker that says the index is complete. */
   #isMarked = false;
   #hasAllCohorts = false;
 
@@ -40,7 +40,10 @@ export class CohortIndex {
     this.#counts = counts;
   }
 
-  /** Call at the start of the term. @param hasRuns whether any run was suspended just now */
+  /**
+   * Call at the start of the term.
+   * @param hasRuns whether any run is currently suspended
+   */
   async open(hasRuns: boolean, runs: IndexedRuns): Promise<void> {
     const { ownStore: store, ports } = this.#cluster;
     this.#hasAllCohorts = !hasRuns;
@@ -49,7 +52,10 @@ export class CohortIndex {
     if (!this.#isComplete) this.#complete(runs).catch(ports.onBug);
   }
 
-  /** To be saved with a suspended run, so that a store without any needs no write. */
+  /**
+   * The completeness marker, if unsaved. It is saved with a suspended run, so a store without such runs needs
+   * no write.
+   */
   unsavedMark(): readonly StoreEntry[] {
     return this.#isComplete && !this.#isMarked ? [COMPLETE] : [];
   }
@@ -101,7 +107,7 @@ export class CohortIndex {
     await repeat(runs.scope, () => this.#addAll(runs).catch(ignoreRefusal), REFUSED_MS);
   }
 
-  /** A run that is suspended meanwhile gets its entry with that write. */
+  /** Indexes all suspended runs. A run that is suspended meanwhile gets its entry in that same write. */
   async #addAll({ scope, withRun }: IndexedRuns): Promise<true> {
     const { ownStore: store, ports } = this.#cluster;
     const add = (id: InvocationId) =>

@@ -1,6 +1,7 @@
 /**
- * The keys of the index of suspended runs. A cohort has the runs that are alike in all that a list can ask
- * for, but for their time and their values. So one entry for each run serves any mix of filters.
+ * The keys of the index of suspended runs. A cohort is the set of runs that match on everything that a list
+ * can filter by, except their time and their values. So one index entry per run supports any combination of
+ * filters.
  */
 import { type Store, waitsIn } from '@stormglass/runtime';
 import type { RunOrigin } from '../ports/run-filter.ts';
@@ -15,9 +16,9 @@ import { progressOf } from './waiting-record.ts';
 
 export const COHORT_PREFIX = RECORDS.suspendedBy.prefix;
 const DIGITS = 16;
-/** A period may end a reading early, so its pages begin small and double. */
+/** A time filter may end a scan early, so pages start small and double in size. */
 const PAGE = { first: 16, max: 500 };
-/** A run is on time if its ordinal is less than this far beyond the least one of its start. */
+/** A run is on time if its ordinal exceeds the smallest ordinal for its start time by less than this. */
 const ON_TIME_ORDINALS = 1_000_000;
 
 export interface Cohort extends RunOrigin {
@@ -28,7 +29,7 @@ export interface Cohort extends RunOrigin {
   readonly isRestarted: boolean;
   readonly isTrial: boolean;
   readonly hasPrompt: boolean;
-  /** The ordinals of its runs tell when they started, which is not so after a clock was set back. */
+  /** Whether the ordinals of its runs reflect their start times. They do not after the clock was set back. */
   readonly isOnTime: boolean;
 }
 
@@ -71,7 +72,7 @@ export function cohortOf(folder: string): Cohort {
   };
 }
 
-/** The reading of one cohort, which stands at `before`. */
+/** The state of a scan over one cohort. `before` is its cursor. */
 interface Reading {
   readonly prefix: string;
   readonly least: number;
@@ -117,7 +118,7 @@ export async function* ordinalsOf(
   while (readings.length > 0) {
     const drained = readings.filter(({ unmerged }) => unmerged.length === 0);
     await Promise.all(drained.map((reading) => readOn(store, reading)));
-    // Below this, a cohort may have runs that are not read yet.
+    // Below this ordinal, a cohort may have runs that have not been read yet.
     const sure = readings.reduce(
       (max, reading) => (reading.isDone ? max : Math.max(max, reading.before)),
       0,

@@ -1,6 +1,5 @@
 /**
- * The changes to one run's list of concerns (docs/internals/runs.md#concerns). They are pure, and each may be
- * repeated.
+ * Pure, idempotent changes to one run's list of concerns (docs/internals/runs.md#concerns).
  */
 import { MARKED_CASES_MAX } from '@stormglass/runtime';
 import type { Concern } from '../protocol/accepted-records.ts';
@@ -9,7 +8,10 @@ import type { Concern } from '../protocol/accepted-records.ts';
 const isSameEntry = (a: Concern, b: Concern): boolean =>
   a.type === b.type && (a.type !== 'repeated-request' || a.cause === b.cause);
 
-/** @param hasLostCase its message may name a request that needs no action any more */
+/**
+ * @param hasLostCase a case was withdrawn from `before`, so its message may name a request that no longer
+ * needs action
+ */
 function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern {
   const known = new Set(before.cases);
   const newCases = (added.cases ?? []).filter((one) => !known.has(one));
@@ -22,14 +24,15 @@ function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern 
     // The node is part of the group's id.
     node: before.node,
     cases: [...known, ...newCases].slice(-MARKED_CASES_MAX),
-    // Whoever has dismissed the entry has to hear of it again.
+    // If the entry was dismissed, notify again about the new case.
     isTold: before.isDismissed === true ? undefined : before.isTold,
   };
 }
 
 /**
- * A run has one entry for each type and host. A new case reopens its entry, and one without a case left goes.
- * @param withdrawn the ids of cases that need no action any more
+ * Merges concerns into a list, which has one entry per type and host. A new case reopens its entry, and an
+ * entry with no cases left is removed.
+ * @param withdrawn the ids of cases that no longer need action
  */
 export function withConcerns(
   before: readonly Concern[],

@@ -1,6 +1,6 @@
 /**
- * Notes why a run needs attention, whatever becomes of it (docs/internals/runs.md#concerns). Any machine
- * reports a concern, and the controller keeps it beside the run.
+ * Records why a run needs attention, regardless of how it ends (docs/internals/runs.md#concerns). Any machine
+ * can report a concern, and the controller stores it beside the run.
  */
 import { groupNodeOf } from '@stormglass/contract';
 import { backOffMs, type InvocationId } from '@stormglass/core';
@@ -37,7 +37,10 @@ export type Marked = Pick<InvocationAnswer, 'marks' | 'withdrawn' | 'repeatedReq
 export const isMarked = ({ marks, withdrawn, repeatedRequest }: Marked): boolean =>
   (marks ?? withdrawn ?? repeatedRequest) !== undefined;
 
-/** For an answer that is recorded for its caller. The messages have keys, and are not masked yet. */
+/**
+ * Strips the marks from an answer that is recorded for its caller, because their messages contain keys and
+ * are not masked yet.
+ */
 export const withoutMarks = ({
   marks: _marks,
   openMarks: _openMarks,
@@ -87,15 +90,17 @@ export class Concerns {
   }
 
   /**
-   * On the controller. `undefined` if the run has none. Whoever has seen a run end finds the marks of that
-   * end.
+   * The run's concerns, or `undefined` if it has none. Call on the controller. Waits for a pending save, so
+   * that a caller who has seen a run end also sees its final marks.
    */
   async of(id: InvocationId): Promise<Concern[] | undefined> {
     if (this.#saving.has(id)) await this.#saving.get(id);
     return (await this.records.ids()).has(id) ? this.records.get(id) : undefined;
   }
 
-  /** On the controller. Resolves when the run durably has these concerns, or earlier ones in their place. */
+  /**
+   * Call on the controller. Resolves when the concerns are durable, or merged into equivalent earlier ones.
+   */
   add(
     id: InvocationId,
     concerns: readonly Concern[],
@@ -106,7 +111,10 @@ export class Concerns {
     return this.change(id, (before) => withConcerns(before, added, withdrawn));
   }
 
-  /** On the controller. @param change keeps each entry that it leaves as it is */
+  /**
+   * Call on the controller.
+   * @param change must return the same object for each entry that it does not change
+   */
   async change(id: InvocationId, change: (before: readonly Concern[]) => Concern[]): Promise<void> {
     try {
       await this.records.change([id], (before = []) => {
@@ -126,7 +134,9 @@ export class Concerns {
     return String(JSON.parse(this.#deps.masking.inJson(id, JSON.stringify(text))));
   }
 
-  /** The fields of an answer as they may be stored. A machine of 1.2.0 tells only `repeatedRequest`. */
+  /**
+   * Masks the marks of an answer so that they can be stored. A machine on 1.2.0 sends only `repeatedRequest`.
+   */
   maskedMarks(id: InvocationId, { marks, withdrawn, repeatedRequest: first }: Marked): Marked {
     const all =
       marks ?? (first && [{ ...first, message: causeAt(first.host), cases: [first.host] }]);
@@ -144,16 +154,16 @@ export class Concerns {
   }
 
   /**
-   * Changes the run's entries `repeated-request` as an answer says. Resolves after the first try, so that a
-   * full disk holds no answer back. Further tries follow.
-   * @param isAccepted the run is one of this controller
+   * Updates the run's `repeated-request` entries from an answer. Resolves after the first try, so that a full
+   * disk does not delay the answer. Retries continue in the background.
+   * @param isAccepted the run is an accepted run of this controller
    */
   noteMarks(id: InvocationId, marked: Marked, isAccepted: boolean): Promise<void> {
     const { marks = [], withdrawn } = this.maskedMarks(id, marked);
     return this.#note(id, marks.map(concernOf), withdrawn, isAccepted);
   }
 
-  /** Likewise for an accepted run that has ended, if it has values that no round has taken. */
+  /** Adds a concern to an ended accepted run that has resume values which no round used. */
   noteLeftValues({ id, leftValues }: AcceptedInvocation): void {
     if (leftValues === undefined) return;
     const { node, count } = leftValues;
@@ -192,8 +202,8 @@ export class Concerns {
   }
 
   /**
-   * Calls `then` once the accepted run's marks are durable: immediately without any, never if the term ends
-   * first.
+   * Calls `then` once the accepted run's marks are durable: immediately if it has none, and never if the term
+   * ends first.
    */
   afterMarks(id: InvocationId, then: () => Promise<unknown>): Promise<unknown> {
     const unsaved = this.#unsaved.get(id);

@@ -1,6 +1,6 @@
 /**
- * Decides which queued run starts next. Each function and DAG has a line, in which its runs keep their order,
- * and the line with the fewest running goes first. So one job's backlog holds up no other.
+ * Decides which queued run starts next. Each function and DAG has its own FIFO queue, called a line. The line
+ * with the fewest running runs goes first, so one job's backlog does not block other jobs.
  */
 import { type InvocationId, MAIN_SPACE, type SpaceId } from '@stormglass/core';
 import { INVOCATIONS_MAX, lengthOfGiven } from '@stormglass/runtime';
@@ -9,13 +9,13 @@ import type { Schedulers } from './assigner.ts';
 import { lengthOfArguments } from './invocation-record.ts';
 import { lineOfRun, linesOf, type Run } from './run.ts';
 
-/** The simulator draws small ones. */
+/** The limits of the queue. The simulator picks small values at random. */
 export interface QueueBudgets {
   /** The queue is full when this many runs are held, queued or paused. */
   readonly waitingMax: number;
   /** The queue is also full when their arguments and given outcomes have this many characters. */
   readonly charactersMax: number;
-  /** While this many runs wait in a line, those that are due for it stay among the suspended ones. */
+  /** While this many runs wait in a line, its suspended runs stay suspended even if they are due. */
   readonly wokenMax: number;
   /** With this many runs waiting for one key of a limit, a request for it is refused. */
   readonly heldMax: number;
@@ -28,7 +28,7 @@ const QUEUE_BUDGETS: QueueBudgets = {
   heldMax: 1_000,
 };
 
-/** Up to twice its size, a full queue takes the runs of a line that has less than this share of both. */
+/** A full queue may grow to twice its size for lines that use less than this share of both limits. */
 const SMALL_SHARE = 1 / 100;
 
 const WAITING = new Set<Run['state']['status']>(['on-hold', 'held', 'queued', 'paused']);
@@ -72,7 +72,7 @@ export class Dispatch {
     this.#start = start;
   }
 
-  /** Without those that a limit or a hold keeps back, which no machine would help. */
+  /** The waiting runs, except those blocked by a limit or a hold, which more machines would not help. */
   get waiting(): number {
     return this.#all.waiting - this.#all.held - this.#all.onHold;
   }
@@ -103,10 +103,10 @@ export class Dispatch {
     );
   }
 
-  /** Whether the line takes a run from among the suspended ones. */
+  /** Whether the line has room for a suspended run to wake up. */
   readonly hasRoom = (name: string): boolean => {
     const { waiting = 0, held = 0 } = this.#lines.get(name) ?? {};
-    // A queue that is full of held runs may be waiting for just this one.
+    // Also allow it if only held runs fill the queue, because they may be waiting for this very run.
     return (
       waiting - held < this.budgets.wokenMax && (this.admits(name) || waiting + this.waiting === 0)
     );
@@ -115,7 +115,7 @@ export class Dispatch {
   /** Call with each change of a run. */
   follow(before: Run | undefined, after: Run | undefined): void {
     const isSame = before?.state.status === after?.state.status;
-    // A run that is moved may have other values. One that is queued cannot be moved.
+    // Recount after a move, which may change the run's values. A queued run cannot be moved.
     if (isSame && before?.saved.moves === after?.saved.moves) return;
     this.#count(before, -1);
     this.#count(after, 1);
@@ -124,7 +124,7 @@ export class Dispatch {
   /** Starts queued runs while there is room. Call it whenever a run is queued, or any invocation ends. */
   startQueued(): void {
     if (this.#startWhileRoom() || this.#isRetrying) return;
-    // A full scheduler is asked again, because the runs of other spaces end unnoticed.
+    // Poll a full scheduler, because this queue is not notified when the runs of other spaces end.
     void repeat(this.#deps.scope, () => {
       this.#isRetrying = !this.#startWhileRoom();
       return this.#isRetrying ? undefined : true;
@@ -192,8 +192,8 @@ export class Dispatch {
   }
 
   /**
-   * The queue takes half of the capacity, so that synchronous callers are still served. Long runs may hold
-   * all of that, so a line that has next to none of it may go a little beyond.
+   * The queue uses at most half of the capacity, so that synchronous callers are still served. Long runs may
+   * occupy all of that half, so a line with almost no running runs may use up to three quarters.
    */
   #hasPlace(line: Line): boolean {
     const { space, schedulers, capacity = INVOCATIONS_MAX } = this.#deps;

@@ -1,6 +1,6 @@
 /**
- * Wakes suspended runs at their due times. Only the next of those times is in memory. A run whose line of
- * the queue is crowded or on hold stays suspended, and holds back no run of another line.
+ * Wakes suspended runs at their due times. Only the next due time is kept in memory. A run whose queue line
+ * is full or on hold stays suspended, without blocking the runs of other lines.
  */
 import type { Backlog } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
@@ -10,7 +10,7 @@ import type { Scope } from '../service/repeat.ts';
 import type { Due, SuspendedStore } from './suspended-store.ts';
 
 const WOKEN_AT_ONCE_MAX = 200;
-/** The wall clock may jump, and a timer does not follow it. */
+/** The clock is checked at least this often, because timers do not follow jumps of the wall clock. */
 const LOOK_MS_MAX = 10_000;
 const CROWDED_MS = 50;
 const REFUSED_MS = 1_000;
@@ -34,7 +34,7 @@ export class DueTimer {
   #dueMs = Infinity;
   #cancel: Cancel | undefined;
   #isWaking = false;
-  /** The last entry that a look has passed, and the lines of the runs that are still due before it. */
+  /** The last entry that a scan passed, and the lines of the runs before it that are still due. */
   #passed: Due | undefined;
   #behind = new Set<string>();
 
@@ -53,7 +53,7 @@ export class DueTimer {
 
   /** Call once the index has a run under this time. */
   note(dueMs: number, line: string): void {
-    // A look that is in progress may pass this time without having seen the run.
+    // A scan in progress may pass this time without seeing the run.
     if (this.#isWaking || dueMs <= (this.#passed?.dueMs ?? -1)) this.#behind.add(line);
     if (dueMs >= this.#dueMs) return;
     this.#dueMs = dueMs;
@@ -90,7 +90,7 @@ export class DueTimer {
     return all;
   }
 
-  /** The runs that should have been woken by then, of which it reads `max` at most. */
+  /** The runs that should have been woken by `byMs`. Reads at most `max` of them. */
   async overdue(byMs: number, max: number): Promise<Backlog> {
     const { isOnHold, nowMs } = this.#options;
     const late = (await this.dueBy(byMs, max)).filter(({ line }) => !isOnHold(line));
@@ -119,7 +119,10 @@ export class DueTimer {
     this.#arm();
   }
 
-  /** Resolves with the time at which to look again. A run that cannot be woken holds back no other. */
+  /**
+   * Wakes the due runs, and resolves with the time of the next scan. A run that cannot be woken blocks no
+   * others.
+   */
   async #wakeDue(): Promise<number> {
     const { store, scope, nowMs, isOnHold, wake, onBug } = this.#options;
     const hasRoom = (line: string): boolean => !isOnHold(line) && this.#options.hasRoom(line);
@@ -143,7 +146,7 @@ export class DueTimer {
       }
     };
     for (let last: Due | undefined; !scope.signal.aborted;) {
-      // A long backlog is not read again for as long as none of it could be woken.
+      // Skip the backlog of the last scan as long as none of it can be woken.
       if (passed && (last?.key ?? '') < passed.key && !behind.some(hasRoom)) {
         for (const line of behind) leave(line, CROWDED_MS);
         last = passed;

@@ -1,7 +1,7 @@
 /**
- * Makes the run of an `onFailure` (docs/internals/runs.md#families-and-handlers). That of an accepted run
- * is saved in one write with the failure. That of a synchronous call is sent to the controller until it has
- * it.
+ * Creates the run of an `onFailure` handler (docs/internals/runs.md#families-and-handlers). For an accepted
+ * run, the handler's run is saved in the same write as the failure. For a synchronous call, it is resent to
+ * the controller until the controller acknowledges it.
  */
 import {
   handlerValuesOf,
@@ -81,10 +81,10 @@ const isRefusal = ({ failure, attempts }: InvocationAnswer): boolean =>
 
 type Slot = ReturnType<RunLimits['slotOf']>;
 
-/** All that a run at this depth starts or triggers fails with `trigger-loop`, and has no handler. */
+/** Anything that a run at this depth starts or triggers fails with `trigger-loop`, and gets no handler. */
 const DEPTH_AFTER_LOOP = START_LIMITS.depthMax + 2;
 
-/** A run has at most one handler, so one that is asked for twice is known by its id. */
+/** A run has at most one handler, so the id is derived from the failed run, which detects duplicates. */
 const handlerIdOf = (failed: InvocationId): InvocationId => noteIdOf(`handler of ${failed}`);
 
 export class FailureHandlers {
@@ -119,8 +119,8 @@ export class FailureHandlers {
   }
 
   /**
-   * Whether nobody takes the open requests of a run on. A failed run without a handler is in *To do*, for its
-   * retry, unless its failure needs no action.
+   * Whether no retry or handler will take over the run's open requests. A failed run without a handler waits
+   * in *To do* for a retry, unless its failure needs no action.
    */
   leavesRequests(
     request: Parameters<FailureHandlers['requestLogOf']>[0],
@@ -154,8 +154,8 @@ export class FailureHandlers {
   }
 
   /**
-   * The run that the end of this accepted one starts, if any.
-   * @param committed the answer of a segment that has committed its checkpoint although it was cancelled
+   * The handler run that the end of this accepted run starts, if any.
+   * @param committed the answer of a segment that committed its checkpoint although it was cancelled
    */
   ofAccepted(run: Run, answer: InvocationAnswer, committed?: InvocationAnswer): Run | undefined {
     const { masking } = this.#deps;
@@ -178,7 +178,8 @@ export class FailureHandlers {
       requestLog: this.requestLogAfter(run, committed ?? answer),
     };
     const isRefused = isRefusal(answer) && segmentOf(run)?.isTakenOver !== true;
-    // A retry continues with another's work, and nobody hears of the refusal of a triggered run.
+    // A refused run starts no handler, unless it is a retry, which continues earlier work, or a triggered
+    // run, whose refusal nobody would see.
     if ((related?.retryOf ?? trigger ?? note) === undefined && isRefused) return undefined;
     const handling = this.#handlingOf(last, answer, waiting?.unrecorded);
     return (
@@ -186,7 +187,7 @@ export class FailureHandlers {
     );
   }
 
-  /** The run that a triggered one starts, if any, which has failed before it could be queued. */
+  /** The handler run, if any, for a triggered run that failed before it could be queued. */
   ofUnqueued(request: BoundRequest, answer: InvocationAnswer): Run | undefined {
     const isLoop = answer.failure?.type === 'trigger-loop';
     if (isLoop && (request.depth ?? 0) >= DEPTH_AFTER_LOOP) return undefined;
@@ -195,8 +196,8 @@ export class FailureHandlers {
   }
 
   /**
-   * Starts the handler of a synchronous call. Resolves with its id after the first try; further ones follow
-   * for as long as this machine lives.
+   * Starts the handler of a synchronous call. Resolves with its id after the first try. Retries continue for
+   * as long as this machine lives.
    */
   async startOfCall(
     request: BoundRequest,
@@ -204,7 +205,7 @@ export class FailureHandlers {
     unrecorded: Unrecorded | undefined,
   ): Promise<InvocationId | undefined> {
     const { cluster, catalog, masking, scope, scopeOfCalls, onBug } = this.#deps;
-    // Such a call may have committed all the same, and its work must then stay.
+    // A call that failed with `unavailable` may still have committed, and a handler must not undo its work.
     if (answer.failure?.type === 'unavailable' || isRefusal(answer)) return undefined;
     const handling = this.#handlingOf(request, answer, unrecorded);
     if (handling === undefined) return undefined;
@@ -233,14 +234,17 @@ export class FailureHandlers {
     return handlerIdOf(handling.failed);
   }
 
-  /** On the controller. Resolves when the handler's run is durable, now or since an earlier call. */
+  /**
+   * Call on the controller. Resolves when the handler's run is durable, whether this or an earlier call saved
+   * it.
+   */
   accept(handling: Handling, slot?: Slot): Promise<true> {
     const { cluster, history, masking } = this.#deps;
     const { table } = this.#accepted;
     const id = handlerIdOf(handling.failed);
     return table.withRun(handling.failed, async () => {
       await masking.whenReady();
-      // In the order in which a run passes these places.
+      // Check these places in the order in which a run moves through them, so that it cannot be missed.
       const isKnown =
         (await table.withRun(id, async (run) => run !== undefined)) ||
         this.#records.has(id) ||
@@ -265,12 +269,12 @@ export class FailureHandlers {
     else await table.accept(run, () => ({ type: 'accepted', entries }));
   }
 
-  /** For a space that is deleted, where nothing is left to clean up. */
+  /** Stops starting handlers. Used when the space is deleted, so that there is nothing left to clean up. */
   stop(): void {
     this.#isStopped = true;
   }
 
-  /** No limit refuses a handler: it takes the place of the run that has ended. */
+  /** Queues a handler's run. No limit refuses it, because it takes the place of the run that ended. */
   enter(run: Run, isSaved: boolean): Promise<unknown> {
     const { id, waiting } = run.saved;
     if (waiting?.unrecorded !== undefined) this.#deps.masking.beginRun(id, waiting.unrecorded);
@@ -299,7 +303,7 @@ export class FailureHandlers {
     const { related, isDryRun, consistency, traceparent, depth = 0 } = request;
     if (failure === undefined || isDryRun === true || related?.handles !== undefined)
       return undefined;
-    // The work may have succeeded, and must then stay.
+    // The work may have succeeded, so a handler must not undo it.
     if (mayHaveSucceeded(failure)) return undefined;
     const onFailure = this.#onFailureOf(request);
     if (onFailure === undefined) return undefined;
@@ -324,7 +328,10 @@ export class FailureHandlers {
     );
   }
 
-  /** A handler that cannot start leaves a failed run, so that the failure's `handledBy` tells why. */
+  /**
+   * Builds the handler's run. If it cannot start, it is recorded as failed, so that `handledBy` leads to the
+   * reason.
+   */
   #runOf(handling: Handling, kept?: Slot): Run {
     const { failed, onFailure, values, unrecorded, handled, isOfAlert, ...inherited } = handling;
     const { catalog, masking, bindHandler } = this.#deps;

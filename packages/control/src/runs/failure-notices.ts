@@ -1,6 +1,6 @@
 /**
- * Decides whether the end of a run is one for the failure triggers
- * (docs/internals/runs.md#failure-triggers). The notice of an accepted run is saved in one write with its
+ * Decides whether the end of a run is reported to the failure triggers
+ * (docs/internals/runs.md#failure-triggers). The notice of an accepted run is saved in the same write as its
  * failure.
  */
 import { errorOfFailure, type InvocationId, segmentOfId } from '@stormglass/core';
@@ -15,9 +15,11 @@ import { type InvocationRecord, runOf, statusOf } from './invocation-record.ts';
 import type { Run } from './run.ts';
 
 const { prefix: PREFIX, schema } = RECORDS.failureNotices;
-/** A run is needed here from its start until its notes are delivered, and the queue holds fewer. */
+/**
+ * A run's entry is needed from its start until its notes are delivered. This is more than the queue holds.
+ */
 const REMEMBERED_MAX = 50_000;
-/** Every untold group keeps one error in memory. */
+/** Limited, because every unreported group keeps one error in memory. */
 const MESSAGE_LENGTH_MAX = 4_000;
 
 export interface SavedNotice {
@@ -31,11 +33,11 @@ export interface FailureWatchers {
    * @param hasSucceeded only those that are notified of concerns
    */
   readonly of: (ids: readonly string[], hasSucceeded?: boolean) => readonly string[];
-  /** @param key that of the notice's record; absent for a run that was not accepted */
+  /** @param key the store key of the notice's record; absent for a run that was not accepted */
   readonly take: (notice: FailureNotice, key?: string) => void;
 }
 
-/** Whether the run has failed, and somebody has to look at it. */
+/** Whether the run has failed and needs attention. */
 export function needsPerson(record: InvocationRecord, isAccepted: boolean): boolean {
   const failure = statusOf(record) === 'failed' ? record.answer?.failure : undefined;
   if (failure === undefined || isTrial(record) || record.isDuplicate) return false;
@@ -74,7 +76,7 @@ export class FailureNotices {
     if (note?.isOfAlert === true) this.#alerts.set(id, true);
   }
 
-  /** Whether this run or segment is that of a failure trigger, or follows from one. */
+  /** Whether this run or segment was started by a failure trigger, directly or indirectly. */
   isOfAlert(id: InvocationId | undefined): boolean {
     return id !== undefined && this.#alerts.has(segmentOfId(id).run);
   }

@@ -1,6 +1,7 @@
 /**
- * Chooses the versions for an accepted run that has not fixed any: the newest, if its arguments and the keys
- * of its requests fit them, and otherwise those that the arguments were bound to.
+ * Chooses the versions for an accepted run that has not pinned any. It gets the newest versions if its
+ * arguments and the keys of its requests fit them, and otherwise the versions that its arguments were bound
+ * to.
  */
 import {
   type Dag,
@@ -25,8 +26,8 @@ export interface Followed extends Pick<Binding, 'target' | 'program' | 'argument
   /** The definitions to run in place of the newest. */
   readonly earlier?: BroughtDefinitions;
   /**
-   * The newest definitions, if the run's keys are in use. They go with it, or its scheduler would find by
-   * name a version that was deployed on the way.
+   * The newest definitions, if the run's keys are in use. They are sent with the run, because its scheduler
+   * would otherwise look them up by name and might get a version deployed in the meantime.
    */
   readonly checked?: BroughtDefinitions | undefined;
 }
@@ -37,7 +38,10 @@ type Outcome = Result<Followed> | undefined;
 interface Tries {
   /** The paths of the run's own calls that have sent an unsafe request. */
   readonly senders: readonly string[];
-  /** The DAGs with which it may have sent, once they are loaded. Those of its record come first. */
+  /**
+   * Once loaded, the DAG versions with which the run may have sent requests. The versions in its record come
+   * first.
+   */
   readonly versions?: readonly (readonly Dag[])[];
 }
 
@@ -58,8 +62,9 @@ async function dagsBefore(catalog: RunCatalog, { program, saved }: Run): Promise
 }
 
 /**
- * A run that follows a deploy is not saved for that, so after a crash its record may lack a sender. Then
- * each later version that has the sender counts.
+ * The DAG versions with which the run may have sent requests. A run is not saved when it switches to a new
+ * deploy, so after a crash its record may lack a sending node. Every later version that has that node then
+ * counts.
  */
 async function versionsThatSent(
   catalog: RunCatalog,
@@ -91,7 +96,10 @@ const REPEATS_WORK: Failure = {
     'is not kept. Look at what the run has done before you retry it.',
 };
 
-/** Whether these DAGs may repeat the work of a sender that neither they nor the run's record have. */
+/**
+ * Whether the target may repeat the work of a sending node that is in neither the target nor the run's
+ * record.
+ */
 function mayRepeatUnrecorded({ senders, versions = [] }: Tries, target: RetryTarget): boolean {
   const [recorded = [], ...later] = versions;
   const gone = senders.filter(
@@ -136,7 +144,10 @@ function definitionsOf(dag: Dag, find: Lookup): BroughtDefinitions {
   return { dags, functions: names.flatMap((name) => find.function(name) ?? []) };
 }
 
-/** A promise only if the archive is needed, so that no change of the catalog comes before the run is sent. */
+/**
+ * Chooses the versions. Returns a promise only if the archive is needed, so that normally the catalog cannot
+ * change before the run is sent.
+ */
 export function follow(catalog: RunCatalog, run: Run, tries: Tries): Outcome | Promise<Outcome> {
   const { request, waiting } = run.saved;
   const drafts = request?.definitions;
@@ -152,7 +163,7 @@ export function follow(catalog: RunCatalog, run: Run, tries: Tries): Outcome | P
       follow(catalog, run, { senders, versions }),
     );
   const isDelayed = waiting?.startAtMs !== undefined;
-  // Deleting a target ends its queue, but what was promised for a later time is kept.
+  // Deleting a target drops its queued runs, but a delayed start still runs with its earlier versions.
   if (target === undefined || program === undefined)
     return isDelayed ? earlierOr(catalog, run, tries, undefined) : undefined;
   const find = catalog.lookup(drafts);

@@ -1,5 +1,6 @@
 /**
- * The paths that nodes had before retries and moves renamed them. Links and repeated requests name those.
+ * The paths that nodes had before retries and moves renamed them. Links and duplicate requests still use
+ * them.
  */
 import { movedPath, type NodeMoves } from '@stormglass/core';
 import { parseFamilyKeys } from '@stormglass/runtime';
@@ -11,11 +12,11 @@ const renamesIn = (family: string | undefined): readonly NodeMoves[] =>
 const through = (path: string, renames: readonly NodeMoves[]): string =>
   renames.reduce((moved, moves) => movedPath(moved, moves), path);
 
-/** Whether a retry or a move has renamed a node, or has said that one is gone. */
+/** Whether a retry or a move has renamed or removed a node. */
 export const hasLeftPaths = (family: string | undefined): boolean =>
   parseFamilyKeys(family).keyNames.length > 0;
 
-/** The path of the node that has this path, or has had it last. */
+/** The current path of the node that has this path, or that had it most recently. */
 export function currentPathOf(
   family: string | undefined,
   path: string,
@@ -26,7 +27,7 @@ export function currentPathOf(
   return renames.map((_, at) => through(path, renames.slice(at))).findLast(exists) ?? path;
 }
 
-/** The path, and all that the same wait has had before. */
+/** The path, and all earlier paths of the same wait. */
 export function allPathsOf(family: string | undefined, path: string): readonly string[] {
   const paths = [path];
   for (const moves of renamesIn(family).toReversed()) {
@@ -36,7 +37,7 @@ export function allPathsOf(family: string | undefined, path: string): readonly s
   return [...new Set(paths)];
 }
 
-/** Each path that a node has left, with the path that this node has now. */
+/** Each former path of a node, paired with that node's current path. */
 export function leftPathsOf(family: string | undefined): readonly (readonly [string, string])[] {
   const renames = renamesIn(family);
   return renames

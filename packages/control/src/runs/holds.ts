@@ -1,6 +1,6 @@
 /**
- * The functions and DAGs of a space that are on hold (docs/internals/runs.md#holds). On a machine of a
- * cluster this is a copy, by which the machine refuses synchronous calls.
+ * The functions and DAGs of a space that are on hold (docs/internals/runs.md#holds). On a cluster's other
+ * machines this is a copy, which they use to refuse synchronous calls.
  */
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
@@ -20,8 +20,8 @@ export type HoldScope =
       readonly kind: DefinitionKind;
       readonly name: string;
       /**
-       * The request means a DAG only since the function has its name, so it changes no hold made for the
-       * DAG.
+       * The request includes the DAG only because it has the function's name, so it does not change a hold
+       * that was made for the DAG itself.
        */
       readonly isWithFunction?: boolean | undefined;
     }
@@ -69,7 +69,9 @@ export class Holds {
     return this.#table.sorted().map(([, hold]) => hold);
   }
 
-  /** The function or DAG that a hold or a run is of today: it follows a rename, and else its name. */
+  /**
+   * The current definition for a hold or a run. It is found by id, which follows renames, or else by name.
+   */
   definitionOf(target: Target): Definition | undefined {
     const definitions = this.#catalog.of(target.kind);
     return definitions.newest(target) ?? definitions.named(target.name);
@@ -82,7 +84,7 @@ export class Holds {
     return definition !== undefined && idOf(definition) === id;
   }
 
-  /** Whether any hold does. */
+  /** Whether any hold stops the runs of the function or DAG with this id. */
   readonly has = (id: string): boolean =>
     this.#table.size > 0 && this.all().some((hold) => this.stops(hold, id));
 
@@ -93,7 +95,10 @@ export class Holds {
     return this.has(target.id) || (definition !== undefined && this.has(idOf(definition)));
   }
 
-  /** The refusal of a synchronous call. @param targetOf is asked only if there is a hold */
+  /**
+   * The refusal of a synchronous call, if its target is on hold.
+   * @param targetOf called only if there is a hold
+   */
   refusalOf(targetOf: () => Target): Failure | undefined {
     const target = this.#table.size === 0 ? undefined : targetOf();
     if (target === undefined || !this.isOn(target)) return undefined;
@@ -102,7 +107,7 @@ export class Holds {
     return { type: 'on-hold', detail };
   }
 
-  /** Resolves when no machine begins a further run. A hold that exists keeps its time. */
+  /** Resolves when no machine will start another run. An existing hold keeps its start time. */
   async put(scope: HoldScope): Promise<Result<Hold>> {
     const target = scope === ALL ? undefined : this.#targetOf(scope);
     if (scope !== ALL && target === undefined) return fail(notFound(scope.kind, scope.name));

@@ -15,7 +15,7 @@ import {
 } from '@stormglass/core';
 import type { Argument, ArgumentMap, InvocationAnswer } from '@stormglass/runtime';
 
-/** Ended invocations that stay in memory without a history. */
+/** The maximum number of ended invocations kept in memory when there is no history. */
 export const INVOCATIONS_RETAINED_MAX = 10_000;
 /** Characters of JSON text over all retained arguments and results. */
 export const RESULT_CHARACTERS_RETAINED_MAX = 64 * 1024 * 1024;
@@ -47,8 +47,8 @@ export interface InvocationRecord {
   /** `undefined` until the invocation ends. The session token in the answer is signed. */
   readonly answer: InvocationAnswer | undefined;
   /**
-   * A request with its idempotency key was first on another machine, so this run had no effect and has that
-   * one's answer. It is kept only if a 202 has named it.
+   * Whether a request with the same idempotency key ran first on another machine. This run then had no
+   * effect, and has that request's answer. It is kept only if its id was returned in a 202.
    */
   readonly isDuplicate: boolean;
   readonly retry?: RunRecord['retry'];
@@ -60,7 +60,7 @@ export interface InvocationRecord {
   readonly wasAwaited?: RunRecord['wasAwaited'];
 }
 
-/** Assigned when an invocation arrives. An accepted invocation keeps it over a restart. */
+/** Assigned when an invocation arrives. An accepted invocation keeps it across a restart. */
 export type Arrival = Pick<
   InvocationRecord,
   'id' | 'startedAtMs' | 'ordinal' | 'program' | 'firstBlock'
@@ -86,8 +86,8 @@ export const failedAnswer = (
 });
 
 /**
- * Stands in for a success that storage has no record of. Unlike `unavailable`, it does not make the run begin
- * again.
+ * Replaces a successful answer that storage has no record of. Unlike `unavailable`, it does not restart the
+ * run.
  */
 export const ANSWER_LOST: Failure = {
   type: 'internal',
@@ -123,7 +123,7 @@ function endOf({ failure }: InvocationAnswer): Exclude<InvocationStatusName, 'ru
 export const statusOf = ({ answer }: InvocationRecord): InvocationStatusName =>
   answer === undefined ? 'running' : endOf(answer);
 
-/** The last event of a run that has not ended in a scheduler. */
+/** The last event of a run that ended outside a scheduler. */
 export function finishedEvent(
   id: InvocationId,
   space: SpaceId,
@@ -221,7 +221,9 @@ function timesOf(
   return { ...(queuedMs > 0 && { queuedMs }), ...(waitedMs > 0 && { waitedMs }) };
 }
 
-/** Only a retry needs the key of the delivery, so a run that has succeeded saves that room in the history. */
+/**
+ * Only a retry needs the delivery key, so it is dropped from a successful run to save space in the history.
+ */
 function relatedToKeep({ related, answer }: InvocationRecord): RunRecord['related'] {
   if (related?.deliveryKey === undefined || answer === undefined || answer.failure !== undefined)
     return related;
@@ -229,7 +231,10 @@ function relatedToKeep({ related, answer }: InvocationRecord): RunRecord['relate
   return Object.keys(rest).length === 0 ? undefined : rest;
 }
 
-/** @param isAccepted by default whether it has `times`, as an accepted run has from its first answer on */
+/**
+ * @param isAccepted by default whether the record has `times`, which an accepted run has after its first
+ * answer
+ */
 export function runOf(
   record: InvocationRecord,
   isAccepted = record.times !== undefined,

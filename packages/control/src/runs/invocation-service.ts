@@ -1,6 +1,6 @@
 /**
- * The door to runs: admits a request, makes it a synchronous call or an accepted run, and finds either until
- * the history has it.
+ * The entry point for runs. Admits a request, makes it a synchronous call or an accepted run, and can find
+ * either until the history has it.
  */
 import {
   type ConsistencyLevel,
@@ -67,11 +67,11 @@ export interface SubmitOptions extends CallOptions {
   readonly id?: InvocationId | undefined;
   /** Entries of `ownStore` that become durable together with the request, if it is accepted under `id`. */
   readonly savedWith?: readonly StoreEntry[];
-  /** For a retry: the values that have come before their waits. */
+  /** For a retry: the resume values that arrived before their waits. */
   readonly kept?: WaitEnd['kept'];
 }
 
-/** The reason why a run could not have an idempotency key. */
+/** Why a run could not take an idempotency key. */
 export type TakenKey =
   | { readonly status: 'key-recorded'; readonly answer: InvocationAnswer }
   | { readonly status: 'key-locked'; readonly holder: InvocationId };
@@ -90,9 +90,11 @@ interface ServiceDependencies extends AcceptedRunsDependencies {
   readonly machine?: MachineId | undefined;
   /** The refusal of a call above the rate of an SLA that is missed. Only `main` has SLAs. */
   readonly refusalBySla?: RefusalOf | undefined;
-  /** The refusal of a call while the event loop lags, or its line is full. Only `main` has so many calls. */
+  /**
+   * Refuses a call while the event loop lags or its queue is full. Only `main` has enough calls to need this.
+   */
   readonly checkBeforeReading?: InvocationService['checkBeforeReading'] | undefined;
-  /** Told of each call that found no room, or that a limit refused. */
+  /** Called for each call that found no room, or that a limit refused. */
   readonly onRefused?: OnRefused | undefined;
   readonly onRefusedByHold?: (() => void) | undefined;
 }
@@ -125,7 +127,7 @@ const isKeptBack = (run: Run | undefined): boolean =>
   run?.state.status === 'held' || run?.state.status === 'on-hold';
 
 export class InvocationService {
-  /** These two only for the controller. */
+  /** `accepted` and `waits` are used only on the controller. */
   readonly accepted: AcceptedRuns;
   readonly waits: Waits;
   readonly #deps: ServiceDependencies;
@@ -197,7 +199,9 @@ export class InvocationService {
     });
   }
 
-  /** Like {@link submit}, for a run that is no repeat of the key's first request, and so never joins that. */
+  /**
+   * Like {@link submit}, for a run that is not a duplicate of the key's first request, and so never joins it.
+   */
   submitIfKeyIsFree(
     bound: BoundRequest,
     identity: RequestIdentity,
@@ -213,8 +217,9 @@ export class InvocationService {
   }
 
   /**
-   * Ask once for each synchronous call, before its body is read.
-   * @param joinsLine false if it may be accepted, or repeat an earlier request: neither needs room in a line
+   * Call once for each synchronous call, before its body is read.
+   * @param joinsLine false if it may become an accepted run or be a duplicate, neither of which needs room in
+   * the scheduler's queue
    */
   checkBeforeReading(target: InvocationRequest['target'], joinsLine: boolean): Failure | undefined {
     const failure = this.#deps.checkBeforeReading?.(target, joinsLine);
@@ -230,7 +235,7 @@ export class InvocationService {
     return this.#isInMemory(id) ? this.newId(isSynchronous) : id;
   }
 
-  /** Records a failed run for a request that cannot start, and has no caller who could be told. */
+  /** Records a failed run for a request that cannot start and has no caller to return the error to. */
   recordRefused(
     target: InvocationTarget,
     { trigger, consistency: asked }: { trigger: string; consistency: ConsistencyLevel | undefined },
@@ -244,7 +249,7 @@ export class InvocationService {
       const ended = this.#records.end(record, failedAnswer(record, failure));
       this.#deps.onSettled({ ...ended, wasAwaited: false }, false);
     };
-    // Only a handler needs the disk.
+    // The failure needs to be durable only if it starts a handler.
     if (this.#deps.catalog.onFailureOf(target) === undefined) showInMemory();
     else
       this.recordFailed(this.newId(), origin, failure)
@@ -253,9 +258,9 @@ export class InvocationService {
   }
 
   /**
-   * Like {@link recordRefused}, under an id that someone may have. Resolves when the record is durable, with
-   * the run of its `onFailure`. A run for which there is no room starts none.
-   * @param known what the run would have had, for its handler
+   * Like {@link recordRefused}, under an id that somebody may already know. Resolves when the record and the
+   * run of its `onFailure` are durable. A run that was refused for lack of room starts no handler.
+   * @param known the arguments and depth that the run would have had, for its handler
    */
   async recordFailed(
     id: InvocationId,
@@ -279,7 +284,7 @@ export class InvocationService {
 
   /** The ids that belong to runs which have ended, or are in the queue. */
   async known(ids: readonly InvocationId[]): Promise<ReadonlySet<InvocationId>> {
-    // Taken first, because a run leaves the memory for the history.
+    // Check memory first, because a run moves from memory to the history.
     const inMemory = ids.filter((id) => this.#isInMemory(id));
     const recorded = await this.#deps.history.reader()?.known(ids).catch(ignoreRefusal);
     return new Set([...inMemory, ...(recorded ?? [])]);
@@ -298,12 +303,14 @@ export class InvocationService {
    */
   cancel(id: InvocationId): void {
     const { table } = this.accepted;
-    // The scheduler knows the invocations of all spaces.
+    // Cancel only this space's calls, because the scheduler knows the invocations of all spaces.
     if (this.#calls.whenSettled(id) !== undefined) this.#deps.cluster.gateway.cancel(id);
     if (table.isBusy(id)) void table.send(id, { type: 'cancelled', isDurable: false });
   }
 
-  /** Like {@link cancel}, also for a suspended run. Resolves when no further segment can begin, ever. */
+  /**
+   * Like {@link cancel}, but also cancels a suspended run. Resolves when no further segment can ever start.
+   */
   async cancelDurably(id: InvocationId, caller?: InvocationId): Promise<void> {
     const { run } = await this.accepted.table.withRun(id, (_run, take) =>
       take({ type: 'cancelled', isDurable: true, caller }),
@@ -311,7 +318,10 @@ export class InvocationService {
     if (run === undefined) this.cancel(id);
   }
 
-  /** Like {@link cancelDurably}, in one step: a place that one run frees begins none of the others. */
+  /**
+   * Like {@link cancelDurably}, in one step, so that a place freed by one run does not start any of the
+   * others.
+   */
   async cancelTogether(ids: readonly InvocationId[]): Promise<void> {
     const event = { type: 'cancelled', isDurable: true } as const;
     for (const id of await this.accepted.table.sendToAll(ids, event)) this.cancel(id);
@@ -331,7 +341,10 @@ export class InvocationService {
     return run && segmentOf(run) ? this.#recordOf(run) : this.#records.find(id);
   }
 
-  /** Newest first. @param select chooses among the accepted runs in progress, whose records are costly */
+  /**
+   * Newest first.
+   * @param select chooses among the accepted runs in progress, whose records are expensive to build
+   */
   all(select = (runs: readonly Run[]) => runs): readonly InvocationRecord[] {
     const accepted = select(this.#inProgress()).map((run) => this.#recordOf(run));
     return [...accepted, ...this.#records.all()].toSorted((a, b) => b.ordinal - a.ordinal);
@@ -367,7 +380,7 @@ export class InvocationService {
     // From its start on, the run holds the lock of the idempotency key.
     let holdsLock = identity !== undefined;
     try {
-      // A run that is suspended until its start has no answer that a repeated request would find.
+      // A delayed start has no answer yet that a duplicate request could find, so check for the run itself.
       if (holdsLock && options.id !== undefined && (await this.#exists(id)))
         return succeed(acceptedBefore(id));
       const late = masking.isReady ? undefined : await masking.whenReady();
@@ -398,7 +411,7 @@ export class InvocationService {
       if (refusal !== undefined) return this.#counted(bound.value, options, fail(refusal));
       const request = withRunName(catalog, changeArguments(bound.value, masking.withPlaceholders));
       const sealed = limited && mapArguments(request.arguments, masking.seal);
-      // A run that is saved with something else has no caller who could try again, and so it waits.
+      // A run with `savedWith` has no caller who could retry, so it waits instead of being refused.
       const tooMany =
         sealed &&
         options.savedWith === undefined &&
@@ -434,7 +447,10 @@ export class InvocationService {
     }
   }
 
-  /** Reports a refused call. A request that is saved with something else has no caller, and is made again. */
+  /**
+   * Reports a refused call. A request with `savedWith` is not reported, because it has no caller and is
+   * retried.
+   */
   #counted(
     { target, draft, isDryRun }: BoundRequest,
     { savedWith }: SubmitOptions,
@@ -450,7 +466,7 @@ export class InvocationService {
     return isDryRun === true ? undefined : this.#deps.catalog.limitedOf(target);
   }
 
-  /** The call has its place until it has ended, in whatever way. */
+  /** Runs a call, which holds its place under the run limits until it ends, however it ends. */
   async #callInPlace(
     { id, limits }: Limited,
     call: OwnCall,
@@ -471,7 +487,7 @@ export class InvocationService {
     }
   }
 
-  /** The key of a limit is an argument, and is as hidden as those. */
+  /** The run's record. A limit's key comes from an argument, so it is masked like the arguments. */
   #recordOf(run: Run): InvocationRecord {
     const { masking } = this.#deps;
     const isOnHold = this.accepted.isWaitingOnHold(run) || undefined;
@@ -508,7 +524,7 @@ export class InvocationService {
     if (mayWait && !accepted.isLeading) return NOT_LEADING;
     if (mayWait && this.#isLimited && accepted.withWaits >= SPACE_LIMITS.suspendedRuns)
       return spaceFull('suspended');
-    // The scheduler would refuse the token only after the 202, which its caller may never look behind.
+    // Check the token now. The scheduler would refuse it only after the 202, and the caller may never notice.
     const byToken = sessionToken && cluster.signer.refusalOf(sessionToken);
     if (byToken) return byToken;
     if (startAtMs !== undefined) return undefined;
@@ -528,7 +544,7 @@ export class InvocationService {
     const { startAtMs, arguments: args, given } = request;
     const saved = savedOf(this.#deps.masking, request, arrival, identity);
     const segment = { ...NEW_SEGMENT, values: { arguments: args, given } };
-    // What the history must not keep has to be known even after a restart, and only `waiting` has it.
+    // `unrecorded` must survive a restart, and only `waiting` stores it.
     if (!mayWait && unrecorded === undefined)
       return { saved, program, firstBlock, state: { status: 'queued', segment } };
     const waiting = {
@@ -541,8 +557,8 @@ export class InvocationService {
   }
 
   /**
-   * A run that can be suspended is accepted even if its caller waits. That caller gets the run's id at its
-   * first checkpoint or fault, or if a limit holds it, and otherwise its `answer`.
+   * A run that can be suspended is accepted even if its caller waits. That caller gets the run's id at the
+   * first checkpoint or fault, or if a limit holds the run. Otherwise it gets the run's `answer`.
    */
   async #accept(run: Run, isAsync: boolean, { savedWith, unrecorded, onRun }: SubmitOptions) {
     const { masking } = this.#deps;
@@ -575,7 +591,8 @@ export class InvocationService {
   }
 
   /**
-   * A request for a 202 learns of the accepted run that has continued after the timeout of a call, if any.
+   * Replays for an asynchronous duplicate. If an accepted run continued after the call timed out, returns
+   * that run.
    */
   async #replayAfter(timeOut: InvocationAnswer, first: RequestIdentity): Promise<Submission> {
     const { key } = identityAfterTimeOut(first);
@@ -586,7 +603,10 @@ export class InvocationService {
     return this.#replay((await this.#deps.cluster.gateway.recall(key))?.answer ?? timeOut);
   }
 
-  /** Answers an asynchronous duplicate once the first request is durable, which a synchronous one becomes. */
+  /**
+   * Answers an asynchronous duplicate once the first request is durable. A synchronous first request is made
+   * durable.
+   */
   async #join(
     id: InvocationId,
     bound: BoundRequest,

@@ -1,6 +1,6 @@
 /**
- * Keeps the definitions that waiting runs began with, whatever happens to the catalog. The runs of one
- * program share a copy, which goes some time after the last of them has ended.
+ * Keeps the definitions that waiting runs started with, regardless of later catalog changes. The runs of one
+ * program share a copy, which is deleted some time after the last of them has ended.
  */
 import { type Dag, type InvocationId, must, type OnFailure } from '@stormglass/core';
 import { type BroughtDefinitions, type Codec, ignoreRefusal } from '@stormglass/runtime';
@@ -17,10 +17,10 @@ import type { Pin } from './step.ts';
 const PREFIX = RECORDS.programs.prefix;
 const USER_PREFIX = RECORDS.programUsers.prefix;
 const SWEEP_MS = 10 * 60_000;
-/** Copies that stay decoded. The scheduler plans each of them once. */
+/** How many decoded copies are cached. The scheduler plans each copy once. */
 const LOADED_MAX = 16;
 
-/** Marks the copy as used, from a run's first suspension until its record goes. */
+/** The key that marks a copy as used, from a run's first suspension until its record is removed. */
 export const userKeyOf = (key: string, run: InvocationId): string => `${USER_PREFIX}${key}/${run}`;
 
 export interface RunCatalog {
@@ -64,7 +64,7 @@ interface KeptProgramsDependencies {
   readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
 }
 
-/** Its `entries` are empty once it is saved. Until then each new run saves them. */
+/** `entries` is empty once the copy is saved. Until then, each new run saves those entries. */
 type Copy = Extract<Pin, { programKey: string }>;
 
 export const versionsOf = ({ dags, functions }: BroughtDefinitions): string =>
@@ -79,7 +79,7 @@ export class KeptPrograms {
   readonly #keysInMemory: () => ReadonlySet<string | undefined>;
   /** The copies that new runs get, by the versions in them, until the next sweep. */
   readonly #current = new Map<string, Copy>();
-  /** By key; the one that was used last comes last. */
+  /** By key, least recently used first. */
   readonly #loaded = new Map<string, BroughtDefinitions>();
   #isSweepDue = false;
 
@@ -91,7 +91,7 @@ export class KeptPrograms {
     this.#codec = deps.cluster.ports.codecOf((value) => storedDefinitions.parse(value));
   }
 
-  /** Fixes today's versions. A draft goes into its run's own record, since no other run has it. */
+  /** Pins the current versions. A draft is stored in its run's own record, because no other run shares it. */
   pinOf(target: InvocationTarget, drafts: BroughtDefinitions | undefined): Pin {
     const { dags = [], functions = [] } =
       this.#deps.catalog.waitingDefinitionsOf(target, drafts) ?? {};
@@ -114,8 +114,8 @@ export class KeptPrograms {
   }
 
   /**
-   * Executors know code by name and version, and a name may come to stand for another function. So copies
-   * get versions that no registered function has, as a draft has already.
+   * Gives the copied functions version numbers that no registered function has, as drafts already do.
+   * Executors identify code by name and version, and a name may later refer to a different function.
    */
   renumbered({ dags, functions }: BroughtDefinitions): BroughtDefinitions {
     return {
@@ -126,7 +126,10 @@ export class KeptPrograms {
     };
   }
 
-  /** Call when a run is durable with its pin. @param programKey absent for a draft */
+  /**
+   * Call when a run and its pin are durable.
+   * @param programKey absent for a draft
+   */
   onSaved(programKey: string | undefined): void {
     const [versions] =
       this.#current
@@ -136,7 +139,7 @@ export class KeptPrograms {
       if (versions === undefined) return;
       this.#current.set(versions, { programKey, entries: [] });
     }
-    // On a cluster, this has every machine open its port for the links.
+    // In a cluster, this makes every machine open its port for resume links.
     this.#deps.endpoints?.reopen().catch(this.#cluster.ports.onBug);
   }
 
@@ -177,7 +180,8 @@ export class KeptPrograms {
     const { ownStore: store } = this.#cluster;
     const range = { prefix: PREFIX, limit: Number.MAX_SAFE_INTEGER, isKnown: () => true };
     const keys = (await store.scan(range)).map(({ key }) => key.slice(PREFIX.length));
-    // None of these gets a new run from now on. A run leaves the memory only once it has its mark.
+    // From now on, no new run gets one of these copies. A run leaves memory only after it has marked its copy
+    // as used.
     this.#current.clear();
     for (const key of new Set(keys).difference(this.#keysInMemory())) {
       const users = await store.scan({ prefix: userKeyOf(key, ''), limit: 1 });

@@ -1,6 +1,6 @@
 /**
- * Counts the entries of an index by folder, which is a key up to its last slash. A folder is read once, when
- * somebody first asks. From then on its count follows the writes, which only the controller makes.
+ * Counts the entries of an index by folder, which is a key up to its last slash. A folder is scanned once, on
+ * first use. After that, its count is updated by the writes, which only the controller makes.
  */
 import { compareTexts } from '@stormglass/core';
 import type { Store, StoreRange } from '@stormglass/runtime';
@@ -10,14 +10,20 @@ const PAGE = 2_000;
 
 interface Tally {
   count: number;
-  /** Set while the folder is read. Keys in `written` count by their writes, and not by what a page shows. */
+  /**
+   * Set while the folder is being scanned. Keys in `written` are counted by their writes, and ignored in the
+   * scan.
+   */
   pass: { passed: string; readonly written: Set<string> } | undefined;
   whenRead?: Promise<void>;
 }
 
 export const folderOf = (key: string): string => key.slice(0, key.lastIndexOf('/') + 1);
 
-/** One page of an index. An entry's key says all, so one with a damaged record counts too. */
+/**
+ * One page of an index. An entry's key holds all its information, so an entry with a damaged value counts
+ * too.
+ */
 export async function keysIn(
   store: Store,
   range: Pick<StoreRange, 'prefix' | 'after' | 'limit'>,
@@ -51,12 +57,12 @@ export class KeyCounts {
     return tally.count;
   }
 
-  /** Saves the reading of a folder that is known to be empty. */
+  /** Avoids scanning a folder that is known to be empty. */
   startEmpty(folder: string): void {
     this.#tallies.set(folder, { count: 0, pass: undefined });
   }
 
-  /** Forgets the folder if it is known to be empty and has no write in progress, and says so. */
+  /** Forgets the folder if it is known to be empty and has no write in progress. Returns whether it did. */
   dropIfEmpty(folder: string): boolean {
     const tally = this.#tallies.get(folder);
     const isEmpty = tally?.count === 0 && tally.pass === undefined && !this.#writing.has(folder);
@@ -64,7 +70,8 @@ export class KeyCounts {
   }
 
   /**
-   * Call as a write begins that replaces the keys `before` by `after`. A key has one write at a time.
+   * Call at the start of a write that replaces the keys `before` with `after`. Each key has at most one write
+   * at a time.
    * @returns the function to call when the write has ended
    */
   follow(before: ReadonlySet<string>, after: ReadonlySet<string>): (isSaved: boolean) => void {

@@ -1,6 +1,6 @@
 /**
- * The controller's side of the repeat guard (docs/internals/runs.md#accounting): it reads a segment's records
- * at a checkpoint, or at an end that no scheduler has told.
+ * The controller's side of the repeat guard (docs/internals/runs.md#accounting). It reads a segment's records
+ * at a checkpoint, or at an end that no scheduler has reported.
  */
 import type { InvocationId } from '@stormglass/core';
 import {
@@ -27,7 +27,7 @@ export class KeyedAccount {
   readonly #account: RequestAccount;
   readonly #end: End;
 
-  /** @param earlier the text that the segment has begun with */
+  /** @param earlier the serialized keyed requests that the segment started with */
   constructor(
     { client, space }: Pick<ControlCluster, 'client' | 'space'>,
     earlier: string | undefined,
@@ -45,13 +45,13 @@ export class KeyedAccount {
     );
   }
 
-  /** The text for the next segment or a retry; `undefined` if nothing is left. */
+  /** The serialized keyed requests for the next segment or a retry; `undefined` if none are left. */
   text(): string | undefined {
     const text = this.#account.textAfter();
     return text === NO_KEYED_REQUESTS ? undefined : text;
   }
 
-  /** The marks that a scheduler gives this end, and their lines for the log. */
+  /** The marks that a scheduler would give this end, and their lines for the log. */
   marks(): { readonly marked: Marked; readonly lines: readonly Line[] } {
     const { mismatches, unaccounted, withdrawn } = this.#account.findings();
     const { hasFailed, checkpoint } = this.#end;
@@ -66,7 +66,7 @@ export class KeyedAccount {
     };
   }
 
-  /** As in an answer. */
+  /** The marks for unaccounted requests, as in `InvocationAnswer.openMarks`. */
   openMarks(): RequestMark[] {
     const { unaccounted } = this.#account.findings();
     return marksOfFindings({ mismatches: [], unaccounted }, false).map(({ mark }) => mark);

@@ -1,9 +1,10 @@
 /**
- * The counts of one list of limits, and the lines of those who wait for them
+ * The counts for one list of limits, and the lines of claims that wait for them
  * (docs/internals/runs.md#run-limits).
  *
- * A claim waits in the line of each of its keys. Only when it is the first in all of those, and they have
- * room, does it join the line for the limits without a key. So it keeps its order, and holds up no other key.
+ * A claim waits in the line of each of its keys. It joins the line for the limits without a key only when it
+ * is first in all of those lines and they have room. So claims keep their order, and one key never blocks
+ * another.
  */
 import type { RunLimit } from '@stormglass/core';
 import type { Cancel } from '@stormglass/runtime';
@@ -12,9 +13,12 @@ import type { LimitKey } from './limit-keys.ts';
 
 export interface Claim {
   readonly id: string;
-  /** Its place in a line. No two claims have the same. */
+  /** The claim's position in a line. Unique among claims. */
   readonly ordinal: number;
-  /** It comes from a suspension: no rate counts it again, and it goes first, since others may wait for it. */
+  /**
+   * Whether it resumes after a suspension. Rate limits do not count it again, and it goes first, because
+   * other claims may be waiting for it.
+   */
   readonly isResumed: boolean;
   /** One for each limit. */
   readonly keys: readonly LimitKey[];
@@ -27,7 +31,7 @@ export interface BlockingLimit {
   readonly limit: RunLimit;
   readonly key: LimitKey;
   readonly waiting: number;
-  /** For a rate: about when a claim behind those that wait would have its turn. */
+  /** For a rate limit: approximately how long a new claim at the end of the line would wait. */
   readonly waitMs: number;
 }
 
@@ -37,7 +41,7 @@ interface Count {
   readonly limit: RunLimit;
   readonly key: LimitKey;
   running: number;
-  /** Those that run, and those that have run and keep their place. */
+  /** The claims that are running, plus those that have run and keep their place. */
   begun: number;
   /** For a rate: the times of the last starts, oldest first. */
   starts: number[];
@@ -50,7 +54,7 @@ export interface CountsDependencies {
   readonly nowMs: () => number;
 }
 
-/** Counts that only remember starts are swept when their number has doubled, which needs no timer. */
+/** Counts that only hold start times are swept whenever their number has doubled, so no timer is needed. */
 const SWEPT_MIN = 1_000;
 
 function positionIn(line: readonly Claim[], { isResumed, ordinal }: Claim): number {
@@ -77,7 +81,7 @@ function quit(line: Claim[], claim: Claim): void {
 
 const isKeyed = ({ limit }: Count): boolean => limit.key !== undefined;
 
-/** Changes take effect on those who wait at the next {@link LimitCounts.settle}. Each may be repeated. */
+/** Changes affect waiting claims at the next {@link LimitCounts.settle}. All changes are idempotent. */
 export class LimitCounts {
   readonly limits: readonly RunLimit[];
   readonly #deps: CountsDependencies;
@@ -90,7 +94,7 @@ export class LimitCounts {
   #sweepAt = SWEPT_MIN;
   #isOpen = false;
 
-  /** @param before the counts of the limits that these replace, whose rates continue */
+  /** @param before the counts of the limits being replaced, whose rate history is carried over */
   constructor(deps: CountsDependencies, limits: readonly RunLimit[], before?: LimitCounts) {
     this.#deps = deps;
     this.limits = limits;
@@ -105,7 +109,9 @@ export class LimitCounts {
     }
   }
 
-  /** Nobody gets a place before this call, so that all who have one can be counted first. */
+  /**
+   * Starts granting places. None is granted before this call, so that existing holders can be counted first.
+   */
   open(): void {
     this.#isOpen = true;
     this.settle();
@@ -170,7 +176,7 @@ export class LimitCounts {
     for (const count of this.#touch(claim)) count.begun += 1;
   }
 
-  /** @param how a claim that is `refused` has not begun after all, and counts for no rate */
+  /** @param how `refused` means that the claim never started, so it does not count towards any rate */
   leave(claim: Claim, how: 'ended' | 'suspended' | 'refused'): void {
     const isKept =
       how === 'suspended' && this.limits.some((limit) => limit.whileSuspended === true);
@@ -206,8 +212,8 @@ export class LimitCounts {
   }
 
   /**
-   * The limits that are full for the claim, then those at which others wait before it, and then the rates
-   * whose timer has yet to give it its place.
+   * The limits that block the claim: first those that are full, then those with other claims ahead of it, and
+   * then the rate limits whose timer has not yet admitted it.
    */
   blockingLimitsOf(claim: Claim): readonly BlockingLimit[] {
     const counts = claim.keys.flatMap((key, index) => this.#counts[index]?.get(key) ?? []);
@@ -261,7 +267,7 @@ export class LimitCounts {
     return (whileSuspended && !isResumed ? count.begun : count.running) < concurrent;
   }
 
-  /** A rate that is used up is looked at again when it has room. */
+  /** Whether the claim fits. If a rate limit is exhausted, sets a timer for when it has room again. */
   #fitsOrWakes(claim: Claim, count: Count): boolean {
     if (this.#fits(claim, count)) return true;
     if (count.limit.perMs === undefined) return false;
@@ -273,7 +279,7 @@ export class LimitCounts {
     return false;
   }
 
-  /** 0 if the rate has room. It forgets the starts that no longer count. */
+  /** The time until the rate limit has room, or 0. Also drops the start times that no longer count. */
   #waitMsOf(count: Count): number {
     const { runs = Infinity, perMs = 0 } = count.limit;
     const nowMs = this.#deps.nowMs();

@@ -10,7 +10,9 @@ import { argumentAt } from './argument-path.ts';
 /** `undefined` for a limit without `key`, and for a run without that value. */
 export type LimitKey = string | undefined;
 
-/** A count outlasts its run by up to a day, so it must not keep a large argument. */
+/**
+ * Keys are shortened, because a count outlasts its run by up to a day and must not retain a large argument.
+ */
 const KEY_LENGTH_MAX = 200;
 
 const shortened = (text: string): string =>
@@ -33,6 +35,6 @@ export const limitKeysOf = (
   args: ArgumentMap,
 ): readonly LimitKey[] => limits.map(({ key }) => key && keyAt(key, kind, args));
 
-/** The sentence for the log and the refusal of a run without a value at the `key` of a limit. */
+/** The message for a run without a value at a limit's `key`, used in its log and in refusals. */
 export const missingKeyText = (key: string): string =>
   `The arguments have no value at ${key}, the key of a limit, so this run shares one count with all others that have none.`;

@@ -1,6 +1,6 @@
 /**
- * The index from a name to the accepted runs that have it and have not ended. An entry is saved with its
- * run, and removed by the write of the run's end.
+ * The index from a run name to the unfinished accepted runs with that name. An entry is saved with its run,
+ * and removed in the write that ends the run.
  */
 import type { InvocationId } from '@stormglass/core';
 import type { Store } from '@stormglass/runtime';
@@ -10,11 +10,11 @@ import { RECORDS } from '../tables/all-tables.ts';
 
 const PAGE = 200;
 
-/** A name may be personal data, and may have any character. */
+/** Hashes the name, because it may be personal data and may contain any character. */
 const prefixOf = (name: string): string =>
   `${RECORDS.runNames.prefix}${base64UrlOf(sha256Of(name).subarray(0, 18))}/`;
 
-/** @param evenIfEnded for the entry that is left if the disk has refused the run's answer */
+/** @param evenIfEnded includes the entry that remains if the disk refused to save the run's answer */
 export const nameKeysOf = (
   { id, name, request }: AcceptedInvocation,
   evenIfEnded = false,

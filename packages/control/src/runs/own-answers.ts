@@ -1,7 +1,7 @@
 /**
- * Decides how long storage needs the answers that it records under the ids of accepted runs, and discards
- * them. That of a note's run stays while the note may come again, since the history may have forgotten the
- * run by then.
+ * Decides how long storage must keep the answers that it records under the ids of accepted runs, and discards
+ * them afterwards. The answer of a note's run is kept while the note may still be redelivered, because the
+ * history may have forgotten the run by then.
  */
 import type { InvocationId } from '@stormglass/core';
 import { acceptedIdentity, isNoteId } from '@stormglass/runtime';
@@ -10,7 +10,7 @@ import { type Run, segmentIdOfRun, segmentOf } from './run.ts';
 
 export class OwnAnswers {
   readonly #cluster: ControlCluster;
-  /** `unused`: only its note keeps it. `lasting`: it stays until it expires. */
+  /** `unused`: the answer is kept only because of its note. `lasting`: it is kept until it expires. */
   readonly #ofNotes = new Map<InvocationId, 'used' | 'unused' | 'lasting'>();
 
   constructor(cluster: ControlCluster) {
@@ -22,7 +22,7 @@ export class OwnAnswers {
     if (isNoteId(id) && this.#cluster.machines.isAlone) this.#ofNotes.set(id, 'used');
   }
 
-  /** @param mayReturn a further attempt of the run that has flushed the note may make it again */
+  /** @param mayReturn another attempt of the run that flushed the note may create the note again */
   onNoteRemoved(id: InvocationId, mayReturn: boolean): void {
     const state = this.#ofNotes.get(id);
     this.#ofNotes.delete(id);
@@ -31,8 +31,8 @@ export class OwnAnswers {
   }
 
   /**
-   * Whether the record of the run's next try would serve only to recover its checkpoint. Otherwise it also
-   * keeps another try, another machine, a repeated request or a repeated note from taking effect
+   * Whether the idempotency record of the run's next try would be needed only to recover its checkpoint.
+   * Otherwise it also stops another try, another machine, or a duplicate request or note from taking effect
    * (docs/internals/runs.md#read-only-segments).
    */
   isOnlyForRecovery(run: Run): boolean {
@@ -44,10 +44,10 @@ export class OwnAnswers {
     return isFirstTry && request?.identity.key === acceptedIdentity(id).key && !isNoteId(id);
   }
 
-  /** Call when no stored record leads to the segment any more. */
+  /** Call when no stored record refers to the segment any more. */
   discard(segment: InvocationId): void {
     const { machines, gateway } = this.#cluster;
-    // In a cluster, a second run may be in progress on another machine.
+    // Keep the answer in a cluster, where a second execution may be in progress on another machine.
     if (!machines.isAlone) return;
     const { key } = acceptedIdentity(segment);
     const state = this.#ofNotes.get(segment);

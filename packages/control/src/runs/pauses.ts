@@ -1,5 +1,5 @@
 /**
- * How long an accepted run pauses after a fault of the platform, and when it is given up (ADR 31).
+ * How long an accepted run backs off after a platform fault, and when it is given up (ADR 31).
  */
 import { backOffMs, type Failure } from '@stormglass/core';
 import { LOST_VALIDATIONS_WITH_REQUESTS_MAX } from '@stormglass/runtime';
@@ -7,7 +7,7 @@ import type { Retry } from '../protocol/run-record.ts';
 import type { Segment } from './run.ts';
 
 const FIRST_PAUSE_MS = 500;
-/** Pauses double up to this length, so that a run follows the end of a short outage soon. */
+/** Pauses double up to this length, so that a run continues soon after a short outage ends. */
 const SHORT_PAUSE_MS_MAX = 10_000;
 /** In a long outage a pause is this share of all pauses before it. */
 const LONG_PAUSE_SHARE = 1 / 20;
@@ -16,7 +16,7 @@ const DAY_MS = 24 * 3_600_000;
 /** The age of a run is the sum of its pauses, so neither downtime nor a jump of the clock adds to it. */
 const PAUSED_MS_MAX = 7 * DAY_MS;
 
-/** The segment as its next pause begins. A random part spreads the runs that one fault has hit. */
+/** The segment at the start of its next pause. Jitter spreads out the runs that the same fault has hit. */
 export function withFault(
   segment: Segment,
   { failure, attempts, lostValidations = segment.retry?.lostValidations }: Omit<Retry, 'atMs'>,
@@ -39,7 +39,7 @@ export function withFault(
 
 export const isGivenUp = ({ pausedMs }: Segment): boolean => pausedMs > PAUSED_MS_MAX;
 
-/** Each further try could send its requests again. */
+/** Whether the run has lost too many validations. Each further try could send its requests again. */
 export const hasLostTooOften = ({ retry }: Segment): boolean =>
   (retry?.lostValidations ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
 

@@ -1,6 +1,6 @@
 /**
- * Fits the arguments of an accepted run to a newer version of its target. They were bound to an earlier one,
- * and a function would get `undefined` for those that no longer fit.
+ * Fits the arguments of an accepted run to a newer version of its target. They were bound to an earlier
+ * version, so a function would otherwise get `undefined` for arguments that no longer fit.
  */
 import {
   fail,
@@ -44,7 +44,9 @@ function nodesOf(definition: Definition, find: Lookup): Result<readonly PlannedN
   return plan.ok ? succeed([...plan.value.values()]) : plan;
 }
 
-/** The values at the ports of the definition. Fails if one has no port, or a required port has no value. */
+/**
+ * Maps the values to the definition's ports. Fails if a value has no port, or a required port has no value.
+ */
 export function refit<Value>(
   values: Values<Value>,
   definition: Definition,

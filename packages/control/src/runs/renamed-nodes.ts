@@ -1,7 +1,7 @@
 /**
  * Fits a retry or a move to a DAG whose nodes have changed (docs/reference/waits.md#a-retry-after-a-change).
- * A node that has committed or sent keeps its outcomes and keys under a new path, and is never called again
- * by accident.
+ * A node that has committed or sent a request keeps its outcomes and idempotency keys under its new path, and
+ * is never called again by accident.
  */
 import type { Rerun } from '@stormglass/contract';
 import {
@@ -146,7 +146,10 @@ function checkMoves(moves: NodeMoves, before: NodeTree, now: NodeTree): Failure 
   return undefined;
 }
 
-/** The names after the moves. A new node under a path that another has left must not get its keys. */
+/**
+ * The names used in idempotency keys after the moves. A new node at another node's former path gets a fresh
+ * name, so that it does not inherit that node's keys.
+ */
 function keyNamesAfter(earlier: NodeMoves, moves: NodeMoves, gone: readonly string[]): NodeMoves {
   const names = new Map(Array.from(earlier, ([path, first]) => [movedPath(path, moves), first]));
   for (const [from, to] of moves) names.set(to, movedPath(from, earlier));
@@ -162,7 +165,10 @@ function keyNamesAfter(earlier: NodeMoves, moves: NodeMoves, gone: readonly stri
   return names;
 }
 
-/** `renamed` by the failed run's paths. A caller need not know which of its entries an earlier retry took. */
+/**
+ * Rewrites `renamed` to the failed run's paths, so a caller need not know which entries an earlier retry
+ * applied.
+ */
 function byCurrentPaths(
   renamed: Renamed,
   family: string | undefined,

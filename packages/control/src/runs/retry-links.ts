@@ -1,6 +1,6 @@
 /**
- * The stored link from each retried run to its retry. It is saved in one write with the retry. The
- * cancellation of a failed run takes the place of that link, so a run gets only one of the two.
+ * The stored link from each retried run to its retry. It is saved in the same write as the retry. Cancelling
+ * a failed run uses the same record, so a run is either retried or cancelled, never both.
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import type { InvocationId } from '@stormglass/core';
@@ -8,7 +8,7 @@ import { type Codec, noteIdOf, type StoreEntry } from '@stormglass/runtime';
 import { RECORDS } from '../tables/all-tables.ts';
 import { FLAG, type RunSideRecords, type RunSideStore } from './run-side-records.ts';
 
-/** Begins the link of a cancellation. The id of the handler's run follows, if there is one. */
+/** The prefix of a cancellation's link. It is followed by the id of the handler's run, if there is one. */
 const CANCELLED = '!';
 
 /** The retry of a failed run, or its cancellation. */
@@ -16,7 +16,7 @@ type Sequel =
   | { readonly retriedBy: InvocationId }
   | { readonly retriedBy?: undefined; readonly handledBy: InvocationId | undefined };
 
-/** A run can have only this one retry, whoever asks for it and however often. */
+/** Derived from the failed run's id, so that a run has only one retry, however often it is requested. */
 export const retryIdOf = (failed: InvocationId): InvocationId => noteIdOf(`retry of ${failed}`);
 
 const SEQUEL: Codec<Sequel> = {

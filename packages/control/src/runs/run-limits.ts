@@ -1,7 +1,7 @@
 /**
- * The `limits` of a space's functions and DAGs, in the controller's memory
- * (docs/internals/runs.md#run-limits). The counts follow the table of runs, as the queue does, so they
- * can be made from scratch from it at any time.
+ * Enforces the `limits` of a space's functions and DAGs, in the controller's memory
+ * (docs/internals/runs.md#run-limits). Like the queue, the counts are derived from the table of runs, so they
+ * can be rebuilt from it at any time.
  */
 import type { HeldBy } from '@stormglass/contract';
 import { canonicalJson, describeLimit, type Failure, type InvocationId } from '@stormglass/core';
@@ -37,7 +37,7 @@ interface Target {
   readonly counts: LimitCounts;
   readonly keys: WeakMap<ArgumentMap, readonly LimitKey[]>;
   readonly calls: Set<Call>;
-  /** Until its suspended runs are counted. */
+  /** Set until the target's suspended runs have been counted. */
   counting?: Promise<void> | undefined;
 }
 
@@ -47,7 +47,9 @@ interface TooManyRuns extends Failure {
 
 const isResumed = ({ saved }: Run): boolean => (saved.waiting?.segment ?? 1) > 1;
 
-/** Whether a scheduler has had the segment. It then keeps its place, whatever the limits say now. */
+/**
+ * Whether the segment has been sent to a scheduler. It then keeps its place, even if the limits have changed.
+ */
 function hasBegun(run: Run): boolean {
   const { machine, retry } = segmentOf(run) ?? {};
   return run.state.status === 'saving' || (machine ?? retry) !== undefined;
@@ -66,7 +68,7 @@ function keysOf({ kind, counts, keys }: Target, args: ArgumentMap): readonly Lim
   return found;
 }
 
-/** The form of a run's keys that outlasts a change of the limits. */
+/** A run's keys by path, a form that stays valid when the limits change. */
 function keysByPath(target: Target, args: ArgumentMap): KeptSlot['keys'] {
   const values = keysOf(target, args);
   return target.counts.limits.flatMap(({ key }, at): KeptSlot['keys'] => {
@@ -80,7 +82,7 @@ function keysFromPaths({ limits }: LimitCounts, keys: KeptSlot['keys']): readonl
   return limits.map(({ key }) => key && values.get(key));
 }
 
-/** A caller comes after all who wait. */
+/** A synchronous call is ordered after all waiting runs. */
 const claimOfCall = (target: Target, call: Call): Claim => ({
   ...{ id: call.id, ordinal: Infinity, isResumed: false },
   keys: 'keys' in call ? keysFromPaths(target.counts, call.keys) : keysOf(target, call.arguments),
@@ -119,13 +121,16 @@ export class RunLimits {
     return Math.min(...this.#targets.values().map(({ counts }) => counts.nextDueMs()));
   }
 
-  /** Call when the table has the runs of earlier controllers. None of them has a place before. */
+  /** Call when the table has the runs of earlier controllers. No run is given a place before this. */
   open(): void {
     this.#isOpen = true;
     for (const [id, target] of this.#targets) this.#open(id, target);
   }
 
-  /** Takes on the limits of the newest versions. Call before any run is restored, and after each change. */
+  /**
+   * Applies the limits of the newest versions. Call before any run is restored, and after each catalog
+   * change.
+   */
   review(): void {
     const all = new Map(this.#deps.allLimited().map((one) => [one.id, one]));
     for (const id of new Set([...this.#targets.keys(), ...all.keys()])) {
@@ -135,7 +140,7 @@ export class RunLimits {
     }
   }
 
-  /** Resolves when {@link refusalOf} can tell; `undefined` if it can now. */
+  /** Resolves when {@link refusalOf} has the counts that it needs; `undefined` if it has them now. */
   whenCounted({ id, limits }: Limited): Promise<void> | undefined {
     // A request may see a new version before its save has ended.
     if (canonicalJson(this.#targets.get(id)?.counts.limits ?? []) !== canonicalJson(limits))
@@ -175,11 +180,13 @@ export class RunLimits {
     return [...new Set(paths)];
   }
 
-  /** Gives its place to a call that {@link refusalOf} has just let pass, until the function is called. */
+  /**
+   * Gives a place to a call that {@link refusalOf} has just admitted, until the returned function is called.
+   */
   takePlace(id: string, call: Call): (hasRun: boolean) => void {
     const first = this.#targets.get(id);
     first?.calls.add(call);
-    // A call of the last controller has begun already.
+    // A call from the previous controller has already started, so it does not count towards a rate again.
     first?.counts['keys' in call ? 'occupy' : 'start'](claimOfCall(first, call));
     first?.counts.settle();
     return (hasRun) => {
@@ -190,7 +197,9 @@ export class RunLimits {
     };
   }
 
-  /** The calls on this machine that have a place, as the next controller has to count them. */
+  /**
+   * The calls on this machine that have a place, in the form that the next controller needs to count them.
+   */
   placedCalls(): PlacedCall[] {
     return [...this.#targets].flatMap(([of, target]) =>
       [...target.calls].flatMap((call) =>
@@ -208,8 +217,8 @@ export class RunLimits {
   }
 
   /**
-   * A limit of one at a time for each name, for work that is not a run yet. `work` begins immediately if the
-   * name is free, and is told otherwise.
+   * Runs `work` one at a time for each name, for work that is not a run yet. It starts immediately if the
+   * name is free. Otherwise it waits, and is called with `hasWaited`.
    */
   async inTurn(name: string, work: (hasWaited: boolean) => Promise<unknown>): Promise<void> {
     this.#lastTurn += 1;
@@ -247,14 +256,14 @@ export class RunLimits {
     return { limit, key: claim.keys[limit] };
   }
 
-  /** Puts a run in line while it is saved, so that requests which come meanwhile find it there. */
+  /** Puts a run in line while it is being saved, so that requests arriving meanwhile queue behind it. */
   expect(run: Run): void {
     const target = run.state.status === 'queued' ? this.#targetOf(run) : undefined;
     target?.counts.wait(this.#claimOf(target, run));
     target?.counts.settle();
   }
 
-  /** For an expected run that could not be saved. */
+  /** Undoes {@link expect} for a run that could not be saved. */
   withdraw(run: Run): void {
     const target = run.state.status === 'queued' ? this.#targetOf(run) : undefined;
     target?.counts.leave(this.#claimOf(target, run), 'refused');
@@ -267,7 +276,10 @@ export class RunLimits {
     return target && keepsSlots(target) ? { of: id, keys: keysByPath(target, args) } : undefined;
   }
 
-  /** Counts or frees the slot that this run keeps as a handler. Call it before its failed run leaves. */
+  /**
+   * Counts or frees the slot that this run holds as a handler. Call it before the failed run releases its
+   * own.
+   */
   followSlot(run: Run): void {
     const { id, ordinal, slot } = run.saved;
     const counts = slot && this.#targets.get(slot.of)?.counts;
@@ -322,7 +334,7 @@ export class RunLimits {
     else target.counts.leave(claim, isResumed(run) ? 'suspended' : 'refused');
   }
 
-  /** Its place or its limits may have changed while its last step was saved. */
+  /** Notifies the run if its place or its limits changed while its last step was being saved. */
   #tell(run: Run): void {
     const { status } = run.state;
     if ((status === 'held' || status === 'queued') && this.isHeld(run) !== (status === 'held'))
@@ -358,7 +370,7 @@ export class RunLimits {
     return undefined;
   }
 
-  /** Each run is read in its turn, so none is counted after its end. */
+  /** Reads each run under its lock, so that no run is counted after it has ended. */
   async #countSuspended(id: string, target: Target): Promise<true> {
     const { table, suspendedOf, scope } = this.#deps;
     const count = (run: InvocationId) =>

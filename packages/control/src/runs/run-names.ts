@@ -28,8 +28,9 @@ const namePathOf = (
   (target.kind === 'dag' ? target.dag : catalog.lookup(drafts).function(target.name))?.runName;
 
 /**
- * A long id that is still a number was not rounded: the API refuses a number that would lose digits, and an
- * endpoint passes it as a string. So its shortest digits are those that were sent.
+ * Formats a large integer id with the digits that were sent. If it is still a number, it was not rounded: the
+ * API refuses a number that would lose digits, and an endpoint passes such a number as a string. So its
+ * shortest representation has the original digits.
  */
 function digitsAsSent(value: unknown): unknown {
   if (!Number.isInteger(value) || Number.isSafeInteger(value)) return value;
@@ -45,11 +46,11 @@ function nameAt(path: string, { kind }: InvocationTarget, args: ArgumentMap): st
   return found.isInside ? undefined : runNameOf(found.ref);
 }
 
-/** Changes a name as `change` does the JSON text of an argument. */
+/** Applies `change`, which transforms the JSON text of an argument, to a name. */
 export const changeName = (name: string, change: (json: string) => string): string =>
   String(JSON.parse(change(JSON.stringify(name))));
 
-/** The request with its name, or with the warning that it has none. A retry brings its name along. */
+/** Adds the run's name to the request, or a warning that it has none. A retry keeps the name that it has. */
 export function withRunName<T extends Request>(catalog: Catalog, request: T): T {
   const { target, definitions, warnings = [] } = request;
   const path = namePathOf(catalog, target, definitions);
@@ -72,7 +73,7 @@ export function nameUnder(
   return path === undefined ? undefined : nameAt(path, target, sealed);
 }
 
-/** A name is an argument, and is as hidden as those. */
+/** The name for display. It comes from an argument, so it is masked like the arguments. */
 export const shownName = (
   masking: RunMasking,
   id: InvocationId,

@@ -38,7 +38,7 @@ interface RecordsDependencies {
 }
 
 const ORDINAL_EPOCH_MS = startOfYearMs(2020);
-/** In a cluster, an ordinal modulo this is its machine's number, so none repeats. */
+/** In a cluster, an ordinal modulo this is its machine's number, so ordinals are unique across machines. */
 const ORDINAL_STEP = 40;
 
 /** The least ordinal of a run that starts at this time, in milliseconds since 1970. */
@@ -64,7 +64,7 @@ export class RunRecords {
   #lastOrdinal = 0;
   #weight = 0;
 
-  /** @param onDropped the history has the run, or it is evicted */
+  /** @param onDropped called when the history has the run, or when its record is evicted */
   constructor(deps: RecordsDependencies, onDropped: (id: InvocationId) => void) {
     this.#deps = deps;
     this.#onDropped = onDropped;
@@ -83,7 +83,7 @@ export class RunRecords {
     return this.#records.values();
   }
 
-  /** For a call that leaves without an end: it was refused, or has become an accepted run. */
+  /** Removes a call that has no end of its own, because it was refused or became an accepted run. */
   delete(id: InvocationId): void {
     this.#records.delete(id);
   }
@@ -96,7 +96,7 @@ export class RunRecords {
     return { id, startedAtMs, ordinal, program, firstBlock: history.addStart(id, ordinal) };
   }
 
-  /** Microseconds since 2020, raised where needed to grow strictly, also over restarts. */
+  /** Microseconds since 2020, increased where needed to be strictly increasing, even across restarts. */
   nextOrdinal(startedAtMs: number): number {
     const { history, machine } = this.#deps;
     const least = Math.max(

@@ -1,6 +1,6 @@
 /**
- * The records that stand beside a run, one for each run and kind. The history never changes a run that has
- * ended, so all that is noted about it later is such a record. Only the controller writes them.
+ * Side records of runs, at most one per run and kind. The history never changes a run that has ended, so
+ * anything learned about it later is stored in a side record. Only the controller writes them.
  */
 import { type InvocationId, oneAtATime } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
@@ -13,11 +13,13 @@ type Cluster = Pick<ControlCluster, 'ownStore' | 'ports'>;
 /** The rule by which a kind's records are removed. */
 export interface Retention {
   readonly history: RunRecorder;
-  /** The runs that keep the record while the history has one of them. By default only its own. */
+  /** The record is kept while the history has any of these runs. By default, only the record's own run. */
   readonly keepersOf?: (id: InvocationId) => readonly InvocationId[];
-  /** Asked about the other records. The history's list lacks pinned runs, and those not loaded yet. */
+  /**
+   * Checked for the remaining records, because the history's list omits pinned runs and runs not loaded yet.
+   */
   readonly isInUse: (id: InvocationId) => Promise<boolean>;
-  /** The records of this kind are removed first. */
+  /** Records of another kind that are removed first, for the same runs. */
   readonly dependents?: Pick<RunSideRecords<unknown>, 'remove'>;
   /** Ends a sweep. */
   readonly signal?: AbortSignal;
@@ -25,13 +27,15 @@ export interface Retention {
 
 const PAGE = 5_000;
 const DAY_MS = 24 * 3_600_000;
-/** A longer text is no id, and no key of the store either. */
+/** A longer string is not an id, and is not a valid store key either. */
 const ID_LENGTH_MAX = 100;
 
 /** The codec of a record that only has to exist. */
 export const FLAG: Codec<true> = { encode: () => MARK, decode: () => true };
 
-/** All kinds of one space. Every write of an entry passes here, so no kind misses one. */
+/**
+ * All kinds of side records in one space. Every write goes through here, so that each kind sees its writes.
+ */
 export class RunSideStore {
   readonly #cluster: Cluster;
   readonly #kinds = new Map<string, (id: InvocationId) => void>();
@@ -40,7 +44,7 @@ export class RunSideStore {
     this.#cluster = cluster;
   }
 
-  /** @param row of `RECORDS` */
+  /** @param row an entry of `RECORDS` */
   open<T>(row: { readonly prefix: string }, codec: Codec<T>): RunSideRecords<T> {
     const records = new RunSideRecords(this.#cluster, this, row.prefix, codec);
     this.#kinds.set(row.prefix, (id) => records.onWritten(id));
@@ -52,7 +56,7 @@ export class RunSideStore {
     return this.#cluster.ownStore.save(entries).finally(() => this.onWritten(entries));
   }
 
-  /** For the store of runs, whose write has ended. Even a refused one may have taken effect. */
+  /** The run store calls this after a write, even a refused one, which may still have taken effect. */
   onWritten(entries: readonly StoreEntry[]): void {
     for (const { key } of entries) {
       const prefix = key.slice(0, key.indexOf('/') + 1);
@@ -70,7 +74,7 @@ export class RunSideRecords<T> {
   readonly #writeLock = oneAtATime();
   /** Loaded when somebody first asks for all. */
   #ids: Set<InvocationId> | undefined;
-  /** The ids whose records may have changed since. */
+  /** The ids whose records may have changed since `#ids` was last updated. */
   readonly #changed = new Set<InvocationId>();
   #retention: Retention | undefined;
   #sweptDay = 0;
@@ -172,7 +176,7 @@ export class RunSideRecords<T> {
       for (const id of page)
         if (!keepersOf(id).some((keeper) => known.has(keeper)) && !(await isInUse(id)))
           unused.push(id);
-      // A history that has closed meanwhile finds no run.
+      // Skip if the history closed meanwhile, because it then reports every run as unknown.
       if (unused.length === 0 || !history.isRecording) continue;
       await dependents?.remove(unused);
       await this.remove(unused);

@@ -1,6 +1,6 @@
 /**
- * The keys and bytes of accepted runs. A run has one record at any time: among the suspended ones, or else
- * in the queue, where its answer replaces its request. One write moves it.
+ * Stores accepted runs. A run has exactly one record at any time: either among the suspended runs, or in the
+ * queue, where its answer later replaces its request. A single write moves the record between them.
  */
 import type { InvocationId } from '@stormglass/core';
 import {
@@ -97,7 +97,7 @@ export class RunStore {
   /** Replaces the records of `before` by those of `after`. Resolves when that is durable. */
   write(before: Run, after: Run | undefined, write: Write, isNew = false): Promise<void> {
     const written = this.#write(before, after, write, isNew);
-    // A delayed start is suspended from its acceptance on, which is the write that has no records before it.
+    // A delayed start is suspended from the moment it is accepted, so its first write has no earlier records.
     const [was, is] = [isNew ? undefined : suspendedOf(before), suspendedOf(after)];
     const onEnded = (was ?? is) && this.suspended.follow(was, is);
     const onWritten = (isSaved: boolean) => (): void => {
@@ -133,19 +133,21 @@ export class RunStore {
           [this.#entryOf(record), ...ends, ...handler, ...(write.entries ?? [])],
           outdated,
         );
-      // Without these values the record fits into the reserve of a full disk.
+      // If refused, retry without the large values, so that the record fits into the reserve of a full disk.
       return save({ ...ended, arguments: args, forRetry: write.forRetry }).catch(
         (error: unknown) => ignoreRefusal(error) ?? save(ended),
       );
     }
     const shown = isSuspended && suspendedRecordOf(after, saved, this.#masking, true);
-    // A run that has fixed no versions may get its name in a step whose write is refused.
+    // An unpinned run may have got its name in a step whose write was refused, so its name may not be indexed
+    // yet.
     const isIndexed = !isNew && isPinned(before) && saved.name === before.saved.name;
     const entries = [
       ...(shown
         ? this.suspended.entriesOf(saved, shown, lineOfRun(after))
         : [this.#entryOf(saved)]),
-      // A run in memory keeps its program without a mark, so one that is never suspended needs none.
+      // Only a suspended run needs to mark its program as used. A run in memory keeps it alive without a
+      // mark.
       ...(isSuspended ? userKeysOf(saved) : []).map(markOf),
       ...(isIndexed ? [] : nameKeysOf(saved)).map(markOf),
       ...Array.from(write.parts ?? [], ([part, text]) => ({

@@ -1,7 +1,10 @@
 /**
- * The only map of accepted runs. It takes one event of a run at a time, saves what `step` asks for, and then
- * acts. So of a resume, a timeout and a cancellation the first that is saved counts, and no client sees what
- * a crash could undo. A suspended run is here only while one of its events is handled.
+ * The single map of accepted runs. It handles one event per run at a time, saves what `step` asks for, and
+ * only then acts. So when a resume, a timeout and a cancellation race, the first to be saved wins, and no
+ * client sees anything that a crash could undo. A suspended run is in the map only while one of its events is
+ * being handled.
+ *
+ * Each run has a lock, which the code calls its turn.
  */
 import { InFlightMap, type InvocationId } from '@stormglass/core';
 import { type Cancel, type InvocationAnswer, StoreRefusal } from '@stormglass/runtime';
@@ -10,12 +13,15 @@ import { type Run, segmentOf } from './run.ts';
 import type { RunStore } from './run-store.ts';
 import { type StepContext, type Effect, type RunEvent, type Step, step } from './step.ts';
 
-/** A segment's end is its run's answer, or its checkpoint. `dropped` is the end of the controller's term. */
+/**
+ * A segment ends with its run's answer or with a checkpoint. `dropped` means that the controller's term has
+ * ended.
+ */
 export type SegmentUpdate =
   | { readonly type: 'checkpoint' | 'end'; readonly answer: InvocationAnswer }
   | { readonly type: 'paused' | 'dropped'; readonly answer?: undefined };
 
-/** Applies an event to the run whose turn it is. Rejects if its write is refused. */
+/** Applies an event to the run whose lock is held. Rejects if its write is refused. */
 export type Take = (event: RunEvent) => Promise<Step>;
 
 interface Entry {
@@ -23,7 +29,7 @@ interface Entry {
   run: Run | undefined;
   /** The run as the write that is in progress will leave it. */
   saving: Run | undefined;
-  /** The last of the turns that have not ended. */
+  /** The tail of the queue for the run's lock. */
   turn: Promise<unknown> | undefined;
   cancelTimer: Cancel | undefined;
   settled: Promise<InvocationAnswer | undefined> | undefined;
@@ -34,7 +40,7 @@ export interface TableDependencies {
   readonly store: RunStore;
   readonly scope: Scope;
   readonly stepContext: () => StepContext;
-  /** The run has changed durably. This carries out the effects that reach beyond the table. */
+  /** Called after a run has changed durably, to carry out the effects outside the table. */
   readonly onStep: (
     before: Run | undefined,
     after: Run | undefined,
@@ -65,13 +71,16 @@ export class RunTable {
     return this.#entries.get(id)?.run;
   }
 
-  /** Whether the run is here, or has a turn in progress. */
+  /** Whether the run is in the table, or its lock is held. */
   isBusy(id: InvocationId): boolean {
     const entry = this.#entries.get(id);
     return (entry?.run ?? entry?.turn) !== undefined;
   }
 
-  /** The runs that are not suspended. @param withUnsaved adds what their writes in progress make of them */
+  /**
+   * The runs that are not suspended.
+   * @param withUnsaved also yields each run as it will be after its write in progress
+   */
   *all(withUnsaved = false): Generator<Run, undefined> {
     for (const { run, saving } of this.#entries.values()) {
       if (run !== undefined) yield run;
@@ -100,7 +109,7 @@ export class RunTable {
     ).catch(this.#deps.onBug);
   }
 
-  /** Calls `work` with the run, also a suspended one, while nothing else changes it. */
+  /** Calls `work` with the run, even a suspended one, while holding the run's lock. */
   withRun<T>(id: InvocationId, work: (run: Run | undefined, take: Take) => Promise<T>): Promise<T> {
     return this.#inTurn(id, async (entry) => {
       const run = entry.run ?? (await this.#deps.store.loadSuspended(id));
@@ -109,8 +118,8 @@ export class RunTable {
   }
 
   /**
-   * Applies an event to all these runs, also suspended ones, before any later event reaches one of them.
-   * Resolves with the ids that are not those of accepted runs.
+   * Applies an event to all these runs, including suspended ones, before any later event reaches any of them.
+   * Resolves with the ids that do not belong to accepted runs.
    */
   async sendToAll(ids: readonly InvocationId[], event: RunEvent): Promise<readonly InvocationId[]> {
     const loads: Promise<unknown>[] = [];
@@ -131,7 +140,10 @@ export class RunTable {
     return (await Promise.all(turns)).flat();
   }
 
-  /** Tells the listener of the run until the returned function is called, also across its suspensions. */
+  /**
+   * Notifies the listener of the run's updates, even across suspensions, until the returned function is
+   * called.
+   */
   watch(id: InvocationId, listener: (update: SegmentUpdate) => void): () => void {
     const entry = this.#entryOf(id);
     (entry.watchers ??= new Set()).add(listener);
@@ -140,7 +152,7 @@ export class RunTable {
     };
   }
 
-  /** Resolves when the segment in progress has ended, or without an answer when the term has. */
+  /** Resolves when the segment in progress has ended, or without an answer when the term ends. */
   whenSettled(id: InvocationId): Promise<InvocationAnswer | undefined> | undefined {
     const entry = this.#entries.get(id);
     if (entry === undefined || segmentOf(entry.run) === undefined) return undefined;
@@ -181,7 +193,7 @@ export class RunTable {
     const entry = this.#entryOf(id);
     const previous = entry.turn;
     const { promise: turn, resolve } = Promise.withResolvers<void>();
-    // Set before the work begins, which may ask for the next turn immediately.
+    // Set before the work starts, because the work may request the lock again immediately.
     entry.turn = turn;
     const done = previous === undefined ? work(entry) : previous.then(() => work(entry));
     const release = (): void => {
@@ -221,7 +233,7 @@ export class RunTable {
     try {
       onStep(before, run, effects);
     } catch (error) {
-      // The step is durable, so its sender's answer stands.
+      // The step is already durable, so report the bug without failing the event's sender.
       onBug(error);
     }
     for (const effect of effects) {

@@ -1,4 +1,6 @@
-/** Tells the work of an accepted run from its time in the queue, and from its waits. */
+/**
+ * Separates an accepted run's working time from its time in the queue and in waits.
+ */
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import type { Segment } from './run.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The one record of an accepted run, and the states of its life (docs/internals/runs.md#accepted-runs). A
- * run without a wait is a run of one segment.
+ * The record of an accepted run, and its life-cycle states (docs/internals/runs.md#accepted-runs). A run
+ * without a wait has a single segment.
  */
 import { type Failure, type InvocationId, segmentIdOf } from '@stormglass/core';
 import {
@@ -15,29 +15,35 @@ import type { Retry } from '../protocol/run-record.ts';
 
 /** The segment that is in progress. None of this is saved, so a new controller begins it again. */
 export interface Segment {
-  /** The request's values as they came. The saved ones are sealed, and a secret may change meanwhile. */
+  /**
+   * The request's original values. The saved values are sealed, and a secret may change before they are
+   * unsealed.
+   */
   readonly values?: Pick<InvocationRequest, 'arguments' | 'given'> | undefined;
   /** The machine that has the segment, or may have it. */
   readonly machine?: MachinePeer | undefined;
   /** When it first left the queue, in milliseconds since 1970. */
   readonly sentAtMs?: number | undefined;
-  /** A machine has had it without answering, and may have committed it. */
+  /** Whether a machine received the segment without answering, and so may have committed it. */
   readonly isRepeated: boolean;
-  /** An earlier controller has had it, and may have seen attempts that this one cannot count. */
+  /**
+   * Whether an earlier controller had the segment, and may have seen attempts that this controller cannot
+   * count.
+   */
   readonly isTakenOver?: boolean | undefined;
-  /** Its answer is the timeout of the synchronous call that it began as. */
+  /** Whether the segment's answer is the timeout of the synchronous call that the run started as. */
   readonly isOfCall?: boolean | undefined;
   readonly isCancelled: boolean;
   /** The run that has called `cloud.cancel`. */
   readonly cancelledBy?: InvocationId | undefined;
-  /** Set from the first fault of the platform on. */
+  /** Set after the first platform fault. */
   readonly retry?: Retry | undefined;
   readonly pauses: number;
   readonly pausedMs: number;
 }
 
 export type RunState =
-  /** Its function or DAG is on hold. It is in no line, so it uses up no limit. */
+  /** The run's function or DAG is on hold. The run is in no line, so it counts towards no limit. */
   | { readonly status: 'on-hold'; readonly segment: Segment }
   /** It waits for a place under the `limits` of its function or DAG. */
   | { readonly status: 'held'; readonly segment: Segment }
@@ -48,8 +54,8 @@ export type RunState =
   /** A fault of the platform has ended its last try. It is queued again at `segment.retry.atMs`. */
   | { readonly status: 'paused'; readonly segment: Segment }
   /**
-   * Storage is asked whether the segment has committed. If it has not, the run ends with `otherwise`, or
-   * without that is queued.
+   * Storage is being asked whether the segment has committed. If it has not, the run ends with `otherwise`,
+   * or is queued if that is absent.
    */
   | { readonly status: 'recalling'; readonly segment: Segment; readonly otherwise?: Failure }
   /** The controller's store has so far refused this checkpoint, or this failure with its handler. */
@@ -57,7 +63,7 @@ export type RunState =
       readonly status: 'saving';
       readonly segment: Segment;
       readonly answer: InvocationAnswer;
-      /** Storage had the answer, so no scheduler has given it. */
+      /** The answer came from storage, not from a scheduler. */
       readonly isRecalled?: boolean;
     }
   /** It waits for a value or a time, and is only on disk. */
@@ -66,7 +72,7 @@ export type RunState =
   | { readonly status: 'ended' };
 
 export interface Run {
-  /** As the store has it, but with the target that the run was last sent to. */
+  /** The record as stored, except that it has the target that the run was last sent with. */
   readonly saved: AcceptedInvocation & { readonly ordinal: number };
   /** `saved.program`, parsed. */
   readonly program: Program;
@@ -97,20 +103,20 @@ export const sharesDeliveryKey = ({ saved: { related, request } }: Run): boolean
 export const segmentIdOfRun = ({ saved }: Run): InvocationId =>
   segmentIdOf(saved.id, saved.waiting?.segment ?? 1);
 
-/** Whether no scheduler has had the run's next segment, and none is about to get it. */
+/** Whether the run's next segment has never been sent to a scheduler, and is not about to be. */
 export function isAtRest({ state }: Run): boolean {
   if (state.status !== 'held' && state.status !== 'on-hold') return state.status === 'suspended';
   const { machine, retry, isRepeated, isCancelled } = state.segment;
   return (machine ?? retry) === undefined && !isRepeated && !isCancelled;
 }
 
-/** Whether the run has fixed its versions, which it does once it is known to have a wait. */
+/** Whether the run has pinned its versions, which it does once it is known to have a wait. */
 export const isPinned = ({ saved }: Run): boolean =>
   saved.waiting?.programKey !== undefined || saved.request?.program !== undefined;
 
 /**
- * The runs of one function or DAG share a line of the queue. Those that have waited, for their start or at a
- * checkpoint, have lines of their own, or a steady flow of new runs could keep them suspended.
+ * The queue line of a run. The runs of one function or DAG share a line. Runs that have waited, for their
+ * start or at a checkpoint, get separate lines, or a steady flow of new runs could keep them suspended.
  */
 export function lineOf({ id }: Pick<Program, 'id'>, waiting?: Run['saved']['waiting']): string {
   if ((waiting?.segment ?? 1) > 1) return `${id}~`;

@@ -1,6 +1,6 @@
 /**
- * The state machine of an accepted run: what each event does in each state. It is pure. The table saves what
- * a step asks for, and only then takes on its state and carries out its effects.
+ * The pure state machine of an accepted run, which defines what each event does in each state. The table
+ * saves what a step asks for, and only then adopts the new state and carries out the effects.
  */
 import {
   CANCELLED_BETWEEN_SEGMENTS,
@@ -68,7 +68,7 @@ export type Pin =
   | { readonly programKey: string; readonly entries: readonly StoreEntry[] }
   | { readonly draft: BroughtDefinitions };
 
-/** The target of a run at the time when it is sent. A run follows its target until it is pinned. */
+/** The target of a run at the time it is sent. Until it is pinned, a run uses its target's newest version. */
 export interface Binding {
   readonly target: InvocationTarget;
   readonly program: Program;
@@ -101,13 +101,13 @@ export type RunEvent =
       readonly handler?: Run | undefined;
     }
   | { readonly type: 'dispatched'; readonly machine: MachinePeer; readonly binding?: Binding }
-  /** The machine had no room, or with `mayRun` its link broke. */
+  /** The machine had no room or, if `mayRun` is set, its link broke. */
   | { readonly type: 'unanswered'; readonly mayRun: boolean }
   /** The segment cannot be sent, now or later. */
   | { readonly type: 'unsendable'; readonly failure: Failure }
   /** The answer's token is signed, and its checkpoint sealed. */
   | { readonly type: 'answered'; readonly answer: InvocationAnswer }
-  /** The synchronous call that the run began as has timed out, and its requests are saved. */
+  /** The synchronous call that the run started as has timed out, and its requests are saved. */
   | { readonly type: 'call-timed-out'; readonly answer: InvocationAnswer }
   /** The machine that has received the segment has found its answer in storage. */
   | { readonly type: 'recalled-by-machine'; readonly answer: InvocationAnswer }
@@ -120,7 +120,7 @@ export type RunEvent =
   | { readonly type: 'due' }
   /** The run has been given its place under its limits, or those have changed. */
   | { readonly type: 'limited' }
-  /** A hold has ended, which may have been the run's last. */
+  /** A hold has ended, so the run may no longer be on hold. */
   | { readonly type: 'released' }
   | {
       readonly type: 'resumed';
@@ -131,18 +131,18 @@ export type RunEvent =
       /** Set if the path names no round. */
       readonly early?: EarlyRule | undefined;
     }
-  /** The run continues with these versions. `fitted` was made from the run as it is in this turn. */
+  /** The run continues with these versions. `fitted` was computed while holding the run's lock. */
   | {
       readonly type: 'moved';
       readonly target: InvocationTarget;
       readonly program: Program;
       readonly pin: Pin;
       readonly fitted: FittedRun;
-      /** Absent if the newer versions give it none. It then keeps its own. */
+      /** Absent if the newer versions give the run no name. It then keeps its current name. */
       readonly name?: string | undefined;
       readonly actor?: string | undefined;
     }
-  /** Without `isDurable` a full disk does not keep the run from ending. */
+  /** Without `isDurable`, the run ends even if the disk is full. */
   | {
       readonly type: 'cancelled';
       readonly isDurable: boolean;
@@ -164,7 +164,7 @@ export type Write =
       readonly ends?: readonly WaitEnd[];
       /** The run of `onFailure`, which becomes durable with the answer. */
       readonly handler?: Run | undefined;
-      /** So does the notice for the failure triggers. */
+      /** The notice for the failure triggers, which also becomes durable with the answer. */
       readonly entries?: readonly StoreEntry[];
       readonly forRetry?: Run['saved']['forRetry'];
     }
@@ -173,14 +173,12 @@ export type Write =
 export type Effect =
   | { readonly type: 'cancel'; readonly machine: MachinePeer }
   | { readonly type: 'recall' }
-  /**
-   * The run has been given another identity, so the duplicates that wait for its first one get their answer.
-   */
+  /** The run has a new identity, so the duplicates waiting on its original key can now get their answer. */
   | { readonly type: 'unlock' }
   | { readonly type: 'handle'; readonly handler: Run }
   /** The notice of a failure that needs attention is durable. */
   | { readonly type: 'tell'; readonly notice: SavedNotice }
-  /** Asks for the event `due`. */
+  /** Requests a `due` event after `inMs`. */
   | { readonly type: 'wake'; readonly inMs: number }
   /** The segment is over. `after` has the waits that its checkpoint has left open. */
   | { readonly type: 'checkpoint'; readonly answer: InvocationAnswer; readonly after: WaitingRun }
@@ -194,10 +192,10 @@ export type Effect =
       readonly isUnreported: boolean;
       /** The answer of a cancelled segment that has committed a checkpoint. A retry continues from there. */
       readonly committed?: InvocationAnswer | undefined;
-      /** The last of the answer's `marks`, which are not among the run's entries yet. */
+      /** The trailing part of the answer's `marks`, which is not among the run's concerns yet. */
       readonly openMarks?: readonly RequestMark[];
     }
-  /** No stored record leads to the segment any more, so storage may drop its answer. */
+  /** No stored record refers to the segment any more, so storage may drop its answer. */
   | { readonly type: 'discard' };
 
 export interface Step {
@@ -221,7 +219,7 @@ export interface StepContext {
   readonly nowMs: number;
   /** From 0 to 1. */
   readonly random: () => number;
-  /** Whether the line takes a run from among the suspended ones. */
+  /** Whether the line has room for a suspended run to wake up. */
   readonly hasRoom: (line: string) => boolean;
   /** Whether the run's function or DAG is on hold. */
   readonly isOnHold: (run: Run) => boolean;
@@ -242,8 +240,8 @@ export interface StepContext {
     committed?: InvocationAnswer,
   ) => Run['saved']['forRetry'];
   /**
-   * The entries for the requests that this failed or cancelled run leaves to nobody.
-   * @param answer the segment's own
+   * The marks for the requests of this failed or cancelled run that no retry or handler will take over.
+   * @param answer the segment's own answer
    */
   readonly openMarksOf: (run: Run, answer: InvocationAnswer, end: RunEnd) => readonly RequestMark[];
   /** The notice for the failure triggers, if one of them takes this end of the run. */
@@ -264,14 +262,17 @@ const KEPT_MOVES_MAX = 20;
 
 const cancelled = (detail: string): Failure => ({ type: 'cancelled', detail });
 
-/** An event that means nothing in the run's state changes nothing, since it may have been overtaken. */
+/**
+ * Applies an event. An event that does not apply in the run's state is ignored, because it may be outdated.
+ */
 export function step(run: Run, event: RunEvent, now: StepContext): Step {
   const next = decide(run, event, now);
   const state = next.run?.state;
   if (next.run === undefined || state?.status !== 'queued') return next;
-  // A run that is in the queue already meets a hold when its turn comes.
+  // A run that is already queued is checked for holds when it is dispatched.
   const isNew = run.state.status !== 'queued' || event.type === 'accepted';
-  // Every way into the queue leads past the holds and the limits. A segment that a machine has may finish.
+  // Every transition into the queue checks the holds and the limits. A segment already on a machine may
+  // finish.
   if (isNew && state.segment.machine === undefined && now.isOnHold(next.run))
     return putOnHold({ ...next, run: next.run }, state.segment, event.type === 'recalled');
   if (!now.isHeld(next.run)) return next;
@@ -279,8 +280,8 @@ export function step(run: Run, event: RunEvent, now: StepContext): Step {
 }
 
 /**
- * A segment that may have committed is recalled first: a hold can outlast the record by which storage would
- * know its next try for a repeat.
+ * Puts a run on hold. If its segment may have committed, asks storage first, because a hold can outlast the
+ * idempotency record that would identify the next try as a duplicate.
  */
 function putOnHold(next: Step & { readonly run: Run }, segment: Segment, isRecalled = false): Step {
   if (isRecalled || (segment.retry === undefined && !segment.isRepeated))
@@ -383,7 +384,10 @@ function pinned(run: Run, pin: Pin, nowMs: number): Step & { readonly run: Run }
   };
 }
 
-/** The write and the effect that tell of a failure. With a handler, only the handler's own failure counts. */
+/**
+ * The write and the effect that notify the failure triggers. If there is a handler, only its own failure is
+ * reported.
+ */
 function telling(
   run: Run,
   last: InvocationAnswer | undefined,
@@ -437,7 +441,7 @@ function dispatch(
   { machine, binding }: Extract<RunEvent, { type: 'dispatched' }>,
   { nowMs, isHeld, isOnHold }: StepContext,
 ): Step {
-  // The run may have followed its name to another definition, whose limits it has not passed.
+  // The run's name may now resolve to a different definition, whose limits it has not passed.
   const toSend = { ...run, ...(binding && { program: binding.program }) };
   if (machine !== segment.machine && isOnHold(toSend))
     return putOnHold({ run }, { ...segment, machine: undefined });
@@ -454,7 +458,8 @@ function dispatch(
   const bound = args === undefined ? followed : withSegment(followed, { values: undefined });
   // Without this pin the newest versions would run, so the run waits until it can be saved.
   if (pin !== undefined && binding.isEarlier === true) return pinned(bound, pin, nowMs);
-  // Without the pin the scheduler refuses the run, which is a fault, so it comes here again.
+  // If the pin is refused, send the run anyway. The scheduler refuses it, which is a fault, so it is
+  // dispatched again.
   return pin === undefined
     ? { run: bound }
     : { ...pinned(bound, pin, nowMs), ifRefused: { run: bound } };
@@ -490,7 +495,10 @@ function takeAnswer(run: Run, before: Segment, answer: InvocationAnswer, now: St
   return { run: paused, effects: [{ type: 'wake', inMs: segment.pausedMs - before.pausedMs }] };
 }
 
-/** Ends a run that no scheduler has. A commit whose reply was lost has taken effect, so storage is asked. */
+/**
+ * Ends a run that no scheduler has. If it was sent before, asks storage first, because a commit whose reply
+ * was lost has taken effect.
+ */
 function withdraw(run: Run, segment: Segment, otherwise: Failure, now: StepContext): Step {
   if (segment.retry === undefined && !segment.isRepeated)
     return conclude(run, segment, failedAnswer(run.saved, otherwise), now);
@@ -501,8 +509,9 @@ function withdraw(run: Run, segment: Segment, otherwise: Failure, now: StepConte
 }
 
 /**
- * Carries out the cancellation of a segment. One that is busy meets it at its next event, and one that is
- * shielded at its end. The scheduler that has a segment knows of its shield first, so that decides.
+ * Cancels a segment. A busy segment is cancelled when it handles its next event. A shielded segment is
+ * cancelled when it ends. If a scheduler has the segment, that scheduler decides, because it learns of a
+ * shield first.
  */
 function stop(run: Run, segment: Segment, now: StepContext): Step {
   const { status } = run.state;
@@ -525,7 +534,7 @@ function mayBeShielded(run: Run, now: StepContext): boolean {
   );
 }
 
-/** The failure with which a run ends. Its scheduler may not have heard of a cancellation. */
+/** The failure with which a run ends. Adds a cancellation that its scheduler may not have received. */
 function lastFailureOf(run: Run, segment: Segment, failure: Failure, now: StepContext): Failure {
   const isPending = segment.isCancelled && now.isShielded(run);
   const last = isPending
@@ -543,7 +552,7 @@ function cancel(
   if (state.status === 'ended' || hasSavedCancellation(saved)) return { run: before };
   const segment = { ...(segmentOf(before) ?? NEW_SEGMENT), isCancelled: true, cancelledBy: caller };
   const stopped = (run: Run): Step => stop(withSegment(run, segment), segment, now);
-  // Only a run that may continue needs its cancellation saved: to a further segment, or behind a shield.
+  // Save the cancellation only if the run could otherwise continue, in a later segment or behind a shield.
   if (!isDurable || !isWaitingRun(saved)) {
     const unsaved = state.status === 'suspended' ? { run: before } : stopped(before);
     if (!isDurable || unsaved.write !== undefined || !mayBeShielded(before, now)) return unsaved;
@@ -565,7 +574,10 @@ function cancel(
   };
 }
 
-/** Takes the last answer of a segment. @param isRecalled storage had it, so no scheduler has given it */
+/**
+ * Handles the final answer of a segment.
+ * @param isRecalled the answer came from storage, not from a scheduler
+ */
 function conclude(
   run: Run,
   segment: Segment,
@@ -580,7 +592,8 @@ function conclude(
     run: { ...run, state: { status: 'saving', segment, answer, isRecalled } },
     effects: [{ type: 'wake', inMs: REFUSED_MS }],
   };
-  // A run that began as a call has the call's id. After a take-over, only its form or a record may tell so.
+  // A run that started as a call has the call's id. After a takeover, only the id's format or a record can
+  // show that.
   const mayHaveBeenCall =
     isRecalled || segment.isRepeated || machineOfInvocation(saved.id) !== undefined;
   const mayBeInherited =
@@ -604,17 +617,17 @@ function conclude(
     durationUs: Math.max(answer.durationUs, isLater ? sinceStartUs : 0),
   };
   const hasBegun = (segment.retry?.attempts ?? 0) > 0;
-  // A retry needs the last event of a failure, which has probably gone with the machine that has recorded it.
+  // A retry needs the failure's last event, which was probably lost with the machine that recorded it.
   const isLostFailure =
     (segment.isTakenOver === true || segment.isRepeated) && isOwn && answer.failure !== undefined;
   const mayHaveTrace = hasBegun || isLostFailure;
-  // The next retry cannot read the run before in its place, whose nodes had other paths.
+  // Report the end, because the next retry cannot fall back on the previous run, whose nodes had other paths.
   const isRenamed = isOwn && answer.failure !== undefined && hasLeftPaths(saved.request?.family);
   const isUnreported =
     checkpoint !== undefined ||
     (answer.attempts === 0 ? mayHaveTrace || isLater || isRenamed : mayHaveTrace && isRecalled);
   const first = isOwn || checkpoint !== undefined ? undefined : answer;
-  // The caller's credentials must not outlast the run, and unused values only for its retry.
+  // Drop the caller's credentials and the unused resume values. The values are saved separately for a retry.
   const waiting = saved.waiting && { ...saved.waiting, kept: new Map(), unrecorded: undefined };
   const handler = isOwn
     ? ending.failure && now.handlerOf(run, ending, checkpoint && answer)
@@ -628,7 +641,7 @@ function conclude(
   const notification = isOwn ? telling(run, last, handler, now) : undefined;
   const committed = isOwn ? checkpoint && answer : undefined;
   const hasLastEvent = isOwn && (isUnreported || attempts > 0);
-  // A failed run leaves them to its retry.
+  // A failed run leaves its unused resume values to its retry.
   const isFinal = handler !== undefined || (last.failure?.type ?? 'cancelled') === 'cancelled';
   const leftValues = isFinal ? leftValuesOf(saved) : undefined;
   const ended: Step = {
@@ -659,7 +672,8 @@ function conclude(
       type: 'answer',
       answer: last,
       handler,
-      // This write removes the request, and the event that is made of it is durable only later.
+      // Save the retry data now. This write removes the request, and the event built from it becomes durable
+      // only later.
       ...(hasLastEvent && last.failure && { forRetry: now.forRetryOf(run, last, committed) }),
       ...(ends && { ends }),
       ...(notification && { entries: notification.entries }),
@@ -669,8 +683,9 @@ function conclude(
 }
 
 /**
- * A synchronous call is excused less than an accepted run, so its timeout is not the outcome of a run with
- * its key. That key stays with the timeout, and the run continues as after a fault, under another.
+ * A synchronous call gets less allowance for delays than an accepted run, so its timeout is not the final
+ * outcome of an accepted run with the same key. The timeout keeps that key, and the run continues under a new
+ * key, as after a fault.
  */
 function afterTimeOutOfCall(
   run: Run,
@@ -707,14 +722,16 @@ function withOpenMarks(
   return added.length === 0 ? answer : { ...answer, marks: [...(answer.marks ?? []), ...added] };
 }
 
-/** Whoever has sent a value early has had an answer, and will not send it to the retry again. */
+/**
+ * Saves the unused resume values for a retry. Their senders already got a response, and will not resend them.
+ */
 function unusedValuesOf({ saved }: Run, { nowMs }: StepContext): readonly WaitEnd[] | undefined {
   const { kept } = saved.waiting ?? {};
   if (kept === undefined || kept.size === 0) return undefined;
   return [{ node: UNUSED_VALUES, by: 'request', atMs: Math.floor(nowMs), kept }];
 }
 
-/** A checkpoint that no segment follows is a cancellation. */
+/** The run's outcome. If the run ends at a checkpoint, it was cancelled. */
 function outcomeOf(
   { saved }: Run,
   answer: InvocationAnswer,
@@ -767,7 +784,10 @@ function passCheckpoint(
   };
 }
 
-/** The time by which the run's waits are overdue. None is on hold, so a resume that comes then wins. */
+/**
+ * The time against which the run's waits are checked for timeouts. No wait times out while the run is on
+ * hold, so a resume that arrives then wins.
+ */
 export const timeOfWaits = (run: Run, now: Pick<StepContext, 'nowMs' | 'isOnHold'>): number =>
   now.isOnHold(run) ? -Infinity : now.nowMs;
 
@@ -785,11 +805,11 @@ function resume(
       ? withResume(before, node, value, nowMs)
       : withResumeOfRound(before, node, value, { nowMs, early });
   if (!progress.ok) return { run, refusal: progress.failure };
-  // A run with a depth has fresh sessions, so it sees what the caller has committed.
+  // Set a depth, which gives the run fresh sessions, so that it sees what the caller has committed.
   const depth = saved.request.depth ?? (value.caller === undefined ? undefined : 0);
   const resumed = withProgress({ ...saved, request: { ...saved.request, depth } }, progress.value);
   const end = { node, by: value.by, atMs: Math.floor(now.nowMs), request, valueTag };
-  // The link of the round that takes the value has to tell of it too.
+  // Also record an end for the round that takes the value, so that its link shows it as resumed.
   const rounds = waitsIn(before.given).filter(
     ([path]) => path !== node && progress.value.kept.has(path) && !before.kept.has(path),
   );
@@ -819,7 +839,7 @@ function proceed(
     return { run: suspended(run, saved, nowMs), write: { type: 'record' } };
   const resumed = next?.resumed ?? new Map<string, Resume>();
   const times = { segmentAtMs: Math.floor(nowMs), dueMs: undefined };
-  // An answer whose path names no round has to learn of the timeout too.
+  // Also record the timeout under the path without a round, so that a late answer sent there learns of it.
   const timedOut = waitsIn(progress.given)
     .filter(([node]) => resumed.get(node)?.by === 'timeout')
     .flatMap(([node, { untilMs, answer }]) =>
@@ -845,7 +865,10 @@ function hasValue(saved: WaitingRun): boolean {
   return kept.keys().some((node) => given.get(node)?.status === 'waiting');
 }
 
-/** A run that has a value for an open wait is due immediately, and keeps its place among those that are. */
+/**
+ * Suspends the run. If it has a value for an open wait, it is due immediately and keeps its place among due
+ * runs.
+ */
 function suspended(run: Run, saved: WaitingRun, nowMs: number): Run {
   const firstMs = Math.min(saved.waiting.startAtMs ?? Infinity, dueMsOf(progressOf(saved).given));
   const wasDue = run.state.status === 'suspended' && isWaitingRun(run.saved) && hasValue(run.saved);

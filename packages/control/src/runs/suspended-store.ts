@@ -1,6 +1,6 @@
 /**
- * The records of suspended runs, with indexes by due time, by node, by ordinal and by cohort. No run is in
- * memory, but for the groups of those with a prompt, once somebody asks for them.
+ * The records of suspended runs, with indexes by due time, by node, by ordinal and by cohort. Nothing is kept
+ * in memory per run, except the groups of runs with a prompt, once they have been requested.
  */
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { type InvocationId, type NodeId, topNodeOf } from '@stormglass/core';
@@ -31,7 +31,7 @@ const DUE_PREFIX = RECORDS.suspendedDue.prefix;
 const LIST_PREFIX = RECORDS.suspendedList.prefix;
 const NODE_PREFIX = RECORDS.suspendedAt.prefix;
 const PAGE = 500;
-/** One search looks at this many runs, and then gives a cursor. */
+/** A search examines at most this many runs, and then returns a cursor. */
 const SEARCHED_MAX = 20_000;
 
 const dueKeyOf = ({ id, waiting }: WaitingRun): string =>
@@ -55,11 +55,11 @@ export interface Due {
   readonly key: string;
   readonly id: InvocationId;
   readonly dueMs: number;
-  /** The run's line in the queue. An entry of format 12 names none that exists. */
+  /** The run's line in the queue. An entry from data format 12 does not name a real line. */
   readonly line: string;
 }
 
-/** Narrows what a list reads. Other runs may still be offered to `matches`, which has the last word. */
+/** Narrows what a list reads. Other runs may still be passed to `matches`, which makes the final decision. */
 export interface Search extends Period {
   readonly isOf: (cohort: Cohort) => boolean;
   readonly matches: (run: RunRecord) => boolean;
@@ -86,7 +86,7 @@ export class SuspendedStore {
     });
   }
 
-  /** @param shown the run as a list has it */
+  /** @param shown the run as a list shows it */
   entriesOf(run: WaitingRun, shown: RunRecord, line: string): readonly StoreEntry[] {
     const row = { run: runText(listed(shown)), waits: JSON.stringify(shown.waits) };
     return [
@@ -137,7 +137,7 @@ export class SuspendedStore {
     const counts = await Promise.all(cohorts.map(({ folder }) => this.#counts.count(folder)));
     let runs = counts.reduce((sum, count) => sum + count, 0);
     if (before === undefined) return runs;
-    // The newer ones are fewer: they are those of the pages that have led to this cursor.
+    // Subtract the newer runs. There are few of them, because they are only the pages before this cursor.
     for await (const page of ordinalsOf(this.#cluster.ownStore, cohorts, {}, PAGE)) {
       const newer = page.filter((ordinal) => ordinal >= before).length;
       runs -= newer;
@@ -146,7 +146,7 @@ export class SuspendedStore {
     return Math.max(0, runs);
   }
 
-  /** The runs of the DAG with this id that have an open wait, in pages. One may come several times. */
+  /** The runs of the DAG with this id that have an open wait, in pages. A run may appear several times. */
   async *idsOf(dag: string): AsyncGenerator<readonly InvocationId[]> {
     const range = { prefix: `${NODE_PREFIX}${dag}/`, limit: PAGE };
     let page = await this.#cluster.ownStore.scan(range);
@@ -157,7 +157,7 @@ export class SuspendedStore {
   }
 
   async load(id: InvocationId): Promise<WaitingRun | undefined> {
-    // A longer text is no id, and no key of the store either.
+    // A longer string is not an id, and is not a valid store key either.
     const bytes = id.length > 100 ? undefined : await this.#cluster.ownStore.load(PREFIX + id);
     const run = bytes && this.#codec.decode(bytes);
     return run && isWaitingRun(run) ? run : undefined;
@@ -172,20 +172,23 @@ export class SuspendedStore {
     });
   }
 
-  /** The run as a list has it. */
+  /** The run as a list shows it. */
   async listedAt(ordinal: number): Promise<RunRecord | undefined> {
     const bytes = await this.#cluster.ownStore.load(listKeyOf(ordinal)).catch(skipDamaged);
     return bytes && this.#listedOf(bytes);
   }
 
-  /** The run that was accepted first, as a list has it. It costs one entry. */
+  /** The oldest suspended run, as a list shows it. Reads only one entry. */
   async oldest(): Promise<RunRecord | undefined> {
     const range = { prefix: LIST_PREFIX, isDescending: true, limit: 1, onDamaged: () => undefined };
     const [last] = await this.#cluster.ownStore.scan(range);
     return last && this.#listedOf(last.bytes);
   }
 
-  /** The newest run of each of these cohorts. While the index lacks runs, the newest few of all. */
+  /**
+   * The newest run of each of these cohorts. While the index is incomplete, returns the newest page of all
+   * runs.
+   */
   async newestOfEach(isOf: Search['isOf']): Promise<readonly RunRecord[]> {
     const cohorts = (await this.index.cohorts())?.filter(isOf);
     if (cohorts === undefined) return (await this.list({ isOf, matches: () => true }, PAGE)).runs;

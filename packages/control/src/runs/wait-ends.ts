@@ -1,7 +1,7 @@
 /**
- * Remembers for a week what has ended each wait, even after its run has ended. So a repeated resume gets its
- * first answer, and a late one is told what came first. The runs that a request has chosen by their name are
- * kept as long.
+ * Remembers for a week how each wait ended, even after its run has ended. So a duplicate resume gets its
+ * original response, and a late resume learns what came first. The runs that a request selected by name are
+ * kept for the same time.
  */
 import { canonicalJson, type InvocationId } from '@stormglass/core';
 import { type Codec, ignoreRefusal, type StoreEntry } from '@stormglass/runtime';
@@ -24,7 +24,7 @@ export const KEPT_DAYS = 7;
 const ALL = Number.MAX_SAFE_INTEGER;
 const REMOVED_AT_ONCE_MAX = 1_000;
 
-/** Records are filed by the day of their write, so that the old ones need no index to be found. */
+/** Records are keyed by the day they were written, so that old records can be found without an index. */
 const prefixOfDay = (day: number, prefix: string = PREFIX): string =>
   `${prefix}${String(day).padStart(6, '0')}/`;
 
@@ -57,8 +57,9 @@ export class WaitEnds {
   }
 
   /**
-   * A retry may open a wait again, in a later segment, and one segment may take many values for the rounds of
-   * a loop. An end is filed under each path of its wait.
+   * The entries for these ends, one under each current or former path of the wait. Keys include the segment
+   * and the request, because a retry may reopen a wait in a later segment, and one segment may take many
+   * values for the rounds of a loop.
    */
   entriesOf(
     { id, request, waiting }: AcceptedInvocation,
@@ -83,7 +84,7 @@ export class WaitEnds {
     return ends.toSorted((a, b) => a.atMs - b.atMs);
   }
 
-  /** Resolves when it is durable that the request with this key means these runs. */
+  /** Records which runs the request with this key selected. Resolves when that is durable. */
   saveChoice(key: string, runs: readonly InvocationId[]): Promise<void> {
     this.#sweepDaily(CHOICE_PREFIX);
     const bytes = this.#choiceCodec.encode(runs);
@@ -105,7 +106,9 @@ export class WaitEnds {
     return (await this.find(run, UNUSED_VALUES, KEPT_DAYS)).at(-1)?.kept;
   }
 
-  /** Removes those values, the only ones that an end of a wait has. Earlier days go as a whole. */
+  /**
+   * Removes the run's unused values, the only user data in these records. Expired days are removed entirely.
+   */
   async forgetValuesOf(run: InvocationId): Promise<void> {
     await this.#sweep(PREFIX, this.#lastingDay());
     const keys = (await this.#entriesAt(run, UNUSED_VALUES, KEPT_DAYS)).map(({ key }) => key);
@@ -120,7 +123,7 @@ export class WaitEnds {
     return (await Promise.all(pages)).flat();
   }
 
-  /** Tomorrow's records are those of a controller whose clock was ahead. */
+  /** Includes tomorrow, for records written by a controller whose clock was ahead. */
   #lastDays(days: number): number[] {
     const first = this.#today() - days;
     return Array.from({ length: days + 2 }, (_, day) => first + day);

@@ -1,5 +1,5 @@
 /**
- * Converts the stored record of a run that waits: to the step between segments, and to what users see.
+ * Converts the stored record of a waiting run into its progress between segments, and into what users see.
  */
 import { type EndedWait, type OpenWait, PREVIEW_LENGTH_MAX } from '@stormglass/contract';
 import { type Failure, Mask, PLACEHOLDER_TAG_LENGTH } from '@stormglass/core';
@@ -108,7 +108,7 @@ export function lostSecretOf(
   if (!isReady || request === undefined) return undefined;
   const given: GivenOutcomes = request.given ?? new Map();
   const { nodes = [], edges = [] } = target.kind === 'dag' ? target.dag : {};
-  // A checkpoint also has results that were only a question.
+  // Ignore results that no remaining node reads, such as a result that was only used as a wait's question.
   const unread = new Set(nodes.map(({ id }) => id));
   for (const { from, to } of edges) if (!given.has(to)) unread.delete(from);
   const needed = [
@@ -120,7 +120,7 @@ export function lostSecretOf(
   return lostSecretIn(needed.map(unseal));
 }
 
-/** @param texts have been unsealed, so a mark that is left stands for a former value */
+/** @param texts already unsealed, so any remaining placeholder stands for a secret's former value */
 export function lostSecretIn(texts: readonly string[]): Failure | undefined {
   const name = texts.map((text) => SEAL.exec(text)?.[1]).find((one) => one !== undefined);
   if (name === undefined) return undefined;
@@ -130,14 +130,18 @@ export function lostSecretIn(texts: readonly string[]): Failure | undefined {
   return { type: 'secret-not-found', detail };
 }
 
-/** Credentials that a run has not been given need no mask, and so stay out of its record. */
+/**
+ * Omits the credentials from the run's record if its arguments contain none of them, so no mask is needed.
+ */
 export function unrecordedToSave(unrecorded: Unrecorded, args: ArgumentMap): Unrecorded {
   const mask = new Mask(unrecorded.credentials.map((credential) => [credential, '']));
   const isGiven = args.values().some((arg) => textsOf(arg).some((text) => mask.mayBeIn(text)));
   return isGiven ? unrecorded : { ...unrecorded, credentials: [] };
 }
 
-/** A value from outside as it is saved: like an argument, it must not bring a secret into the store. */
+/**
+ * Seals a value from outside before it is saved. Like an argument, it must not bring a secret into the store.
+ */
 export function sealedValue(value: string, { withPlaceholders, seal }: RunMasking): string {
   const masked = withPlaceholders(new Map([['', new Map([['', { value }]])]]))
     .get('')

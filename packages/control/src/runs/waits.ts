@@ -49,29 +49,32 @@ const isPathIn = (dags: readonly Dag[], path: string, isPath: typeof isWaitPath)
 export const hasWaitAt = ({ dags }: Pick<BroughtDefinitions, 'dags'>, path: string): boolean =>
   isPathIn(dags, path, isWaitPath) || isPathIn(dags, path, isRoundlessPath);
 
-/** `undefined` unless the path names no round. A doubled yes must not approve the next round. */
+/**
+ * The rule for a value that arrives early; `undefined` if the path is not a loop's wait without a round.
+ * Declared answers are refused, because a duplicate yes must not approve the next round.
+ */
 function earlyRuleOf(dags: readonly Dag[], path: string): EarlyRule | undefined {
   if (!isPathIn(dags, path, isRoundlessPath)) return undefined;
   return waitAnswersOf(dags, path).wait?.answer === undefined ? 'keep' : 'refuse';
 }
 
-/** Whether each value for this path is one of its own, and none repeats an earlier one. */
+/** Whether every value sent to this path counts separately, so that none is treated as a duplicate. */
 export const takesEachValue = (dags: readonly Dag[], path: string): boolean =>
   earlyRuleOf(dags, path) === 'keep';
 
-/** How a function's resume comes. */
+/** The delivery details of a resume that a function sent. */
 interface Delivery {
   /** Every signal that was sent before it has been delivered. */
   readonly isInOrder: boolean;
   readonly sentAtMs?: number | undefined;
 }
 
-/** `unordered`: the path names no round, so the caller has to wait for the signals before its own. */
+/**
+ * `unordered`: the path names no round, so the caller must first wait for earlier signals to be delivered.
+ */
 type Resumed = Result<'resumed' | 'replayed' | 'unordered'>;
 
-/**
- * The problem `already-resumed`, with what has ended the wait and when, in ISO 8601, if that is on record.
- */
+/** The problem `already-resumed`. If on record, it says what ended the wait, and when (in ISO 8601). */
 export interface LateResume extends Failure {
   readonly endedBy?: WaitEnd['by'];
   readonly endedAt?: string;
@@ -112,9 +115,9 @@ export class Waits {
   }
 
   /**
-   * Resolves when the value is durable, or with `undefined` if no such run is suspended or has a segment.
-   * A run that has been retried passes the value on to its retry.
-   * @param identity a repeat of the request that has ended the wait succeeds again, and changes nothing
+   * Resolves when the value is durable, or with `undefined` if no such run is suspended or has a segment. A
+   * run that has been retried passes the value on to its retry.
+   * @param identity a duplicate of the request that ended the wait succeeds again, and changes nothing
    */
   async resume(
     id: InvocationId,
@@ -157,7 +160,7 @@ export class Waits {
     const { masking } = this.#deps;
     const { table, store } = this.#runs;
     return table.withRun(id, async (run, take) => {
-      // Asked first, because a retry may have opened the same wait again.
+      // Check for a duplicate first, because a retry may have reopened the same wait.
       const days = source.caller === undefined ? 1 : KEPT_DAYS;
       const ends = identity && (await store.ends.find(id, named, days));
       const first = ends?.find(({ request }) => request?.key === identity?.key)?.request;
@@ -172,14 +175,15 @@ export class Waits {
         return fail(unknownWait(node));
       const early = earlyRuleOf(definitions.dags, node);
       if (early !== undefined && !isInOrder) return succeed('unordered');
-      // It was meant for a question that has ended since.
+      // The answer was meant for a question that has since ended.
       if (early === 'refuse' && ends?.some(({ atMs }) => atMs > sentAtMs) === true)
         return fail(withRule(alreadyResumed(node, 'its round has ended'), early));
       const schemaError = checkDeclaredAnswer(
         waitAnswersOf(definitions.dags, node).wait?.answer,
         value,
       );
-      // An answer that is too late is refused as that, whatever it says.
+      // Report a schema error only if the wait is open. A late answer is refused as late, whatever it
+      // contains.
       if (schemaError !== undefined && this.#isOpen(run, run.saved, node))
         return fail({
           ...schemaError,
@@ -204,7 +208,10 @@ export class Waits {
     });
   }
 
-  /** The refusal of a resume that comes too late. @param otherwise if no end of the wait is on record */
+  /**
+   * The refusal of a resume that arrives too late.
+   * @param otherwise returned if no end of the wait is on record
+   */
   async whyEnded(id: InvocationId, node: string, otherwise: Failure): Promise<LateResume> {
     const { ends, retries } = this.#runs.store;
     const family = await retries.familyFrom(id);
@@ -241,7 +248,7 @@ export class Waits {
     });
   }
 
-  /** Whether the wait takes a value now, which it also does before it has begun. */
+  /** Whether the wait accepts a value now. It also accepts one before it has begun. */
   #isOpen(run: Run, saved: WaitingRun, node: string): boolean {
     return withResume(progressOf(saved), node, { value: '', by: 'link' }, this.#timeOf(run)).ok;
   }
@@ -266,7 +273,10 @@ export class Waits {
     );
   }
 
-  /** The waits whose values the run has yet to continue with, as on hold. No trace has their ends so far. */
+  /**
+   * The waits that have received a value which the run has not used yet, for example because it is on hold.
+   * Their ends are not in any trace yet.
+   */
   async resumedOf(id: InvocationId): Promise<readonly EndedWait[]> {
     const { table, store } = this.#runs;
     const resumed = await table.withRun(id, async (run) =>
