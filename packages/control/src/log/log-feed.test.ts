@@ -29,7 +29,7 @@ const line = (invocation: string): EmittedEvent => ({
   text: '',
 });
 
-/** Its traces are thinned from ten events on. */
+/** A feed that thins traces once ten events are waiting. */
 function feeding() {
   const reports: unknown[] = [];
   const { ports, endTimers } = makeTestPorts();

@@ -7,9 +7,8 @@ import { topicsOfTable } from './table-topics.ts';
 import { isEncoded, type Payload, type Topic } from './topic.ts';
 
 /**
- * The hash of the topics, under the protocol version from which on it holds. When a schema changes, raise
- * `PROTOCOL_VERSION`, and add a line here. Never change the line of a
- * released version.
+ * The hash of the topics, keyed by the first protocol version that has it. When a schema changes, raise
+ * `PROTOCOL_VERSION` and add a line here. Never change the line of a released version.
  */
 const fingerprints: Readonly<Record<number, string>> = {
   21: 'a0a62cec',

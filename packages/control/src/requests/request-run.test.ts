@@ -1,4 +1,4 @@
-// A deploy that comes between the fitting of a retry and its start.
+// Tests a deploy that happens after a retry is fitted and before it starts.
 import { assert, expect, test } from 'vitest';
 import { startMemoryServer } from '../memory/memory-server.ts';
 import { ManualClock, untilIdle } from '../testkit/manual-clock.ts';
@@ -18,14 +18,14 @@ const paying = (name: string, id: string, last = 'close') => ({
   ],
 });
 
-/** The retry of a DAG without a wait fixes no versions. */
+/** The retry of a DAG without a wait does not pin its versions. */
 const withoutWait = (name: string, id: string) => ({
   name,
   nodes: paying(name, id).nodes.filter(({ wait }) => wait === undefined),
   edges: [{ from: id, to: 'close' }],
 });
 
-/** The run pays, commits that and fails. The deploy comes during its retry's request. */
+/** The run pays, commits, and then fails. The deploy happens during the request for its retry. */
 async function retryDuring(moment: string, name: string, id: string, last?: string) {
   const called: string[] = [];
   const host = hostOf(({ definition }, listener) =>
@@ -69,7 +69,7 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
     await catalog.putDag(withoutWait(name, 'take'));
     deployBefore(server.cluster.gateway, 'invokeUnlocked', async () => {
       await catalog.putDag(withoutWait(name, id));
-      // The DAGs that were checked need the functions of their time.
+      // The DAGs that were checked need the functions as they were at that time.
       assert((await catalog.rename('function', 'close', 'finish')).ok);
     });
   }
@@ -87,7 +87,7 @@ const MOMENTS = [
 test.each(MOMENTS)('a node that is renamed while %s does not pay again: %s', async (...where) => {
   const { answer, called } = await retryDuring(...where, 'charge');
   expect(called.filter((name) => name === 'pay')).toHaveLength(1);
-  // A retry that has fixed the versions before the deploy continues with them.
+  // A retry that pinned its versions before the deploy continues with them.
   const isBefore = where.join() === 'submitting,order';
   expect(answer).toMatchObject(
     isBefore ? { ok: true } : { failure: { type: 'retry-does-not-fit' } },

@@ -328,7 +328,8 @@ export class AcceptedRuns {
   ) {
     const { cluster, masking } = this.#deps;
     const { id, startedAtMs, waiting } = run.saved;
-    // An answer that storage kept only as a fact has an empty checkpoint, from which no segment can continue.
+    // The stub of an answer that was not kept may have an empty checkpoint, from which no segment can
+    // continue.
     const checkpoint = isFact(answer) ? undefined : answer.checkpoint;
     const isLater = waiting !== undefined && (waiting.segment > 1 || checkpoint !== undefined);
     const signed = forClient(

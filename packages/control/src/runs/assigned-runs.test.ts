@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { ASSIGN } from '../protocol/run-topics.ts';
 import { AssignedRuns } from './assigned-runs.ts';
 
-/** The second answer to a run whose first one storage has no record of. */
+/** The answer to a duplicate assignment, when storage has no record of the first answer. */
 async function answerAgain(first) {
   const served = new Map();
   const calls = { serve: (topic, serve) => served.set(topic, serve) };

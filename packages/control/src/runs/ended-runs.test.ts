@@ -1,4 +1,4 @@
-// What a controller still owes a run whose end is saved, and what the next one makes up for.
+// Tests the work that remains after a run's end is saved, and how the next controller completes it.
 import { succeed } from '@stormglass/core';
 import { StoreRefusal } from '@stormglass/runtime';
 import { assert, expect, test, vi } from 'vitest';
@@ -116,7 +116,7 @@ test('a failure that the scheduler reported just before a crash keeps its node a
 const PLANNED = { type: 'function-failed', detail: 'Planned.' } as const;
 const REFUSED = { refusal: 'result-not-kept', wasCutOff: true };
 
-/** Cancels a failed run whose function now has a handler with the port `requests` only afterwards. */
+/** Cancels a failed run after giving its function a handler with the port `requests`. */
 async function cancelWithLaterHandler({ catalog, cluster, runs }: MemoryServer, id: string) {
   await putFunction(catalog, 'undo', ['requests']);
   await catalog.putFunction({ ...catalog.functions.find('f'), onFailure: { function: 'undo' } });

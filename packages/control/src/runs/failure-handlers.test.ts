@@ -1,4 +1,4 @@
-// The handler of an accepted run whose machine is given it a second time.
+// Tests the handler of an accepted run that is assigned to its machine a second time.
 import { acceptedIdentity } from '@stormglass/runtime';
 import { expect, test, vi } from 'vitest';
 import { startMemoryCluster } from '../memory/memory-server.ts';

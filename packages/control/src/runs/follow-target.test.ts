@@ -13,13 +13,14 @@ const dagOf = (ids: string) => ({
 });
 
 test.each([
-  // The nodes of the record and of each later version, the sender, whether the archive is whole, the outcome.
+  // Columns: the nodes in the record, the nodes of each later version, the sender, whether the archive is
+  // complete, and the outcome.
   ['take', 'take close', 'take', true, 'newest'],
   ['take', 'take close', 'take', false, 'newest'],
   ['take', 'charge', 'take', true, 'earlier'],
   ['take', 'charge', 'take', false, 'retry-does-not-fit'],
   ['take other', 'other', 'take', false, 'newest'],
-  // The run had followed a version in between, which its record does not name.
+  // The run had switched to an intermediate version, which its record does not name.
   ['take', 'charge', 'charge', true, 'newest'],
   ['take', 'bill', 'charge', true, 'retry-does-not-fit'],
   ['take', 'charge, bill', 'charge', true, 'retry-does-not-fit'],
@@ -27,7 +28,7 @@ test.each([
   ['take', 'take tip, take', 'tip', true, 'newest'],
   ['take', 'take tip, take tip close, take close', 'tip', true, 'newest'],
   ['take', 'take tip, tip, take', 'tip', true, 'retry-does-not-fit'],
-  // The recorded version is no way out if it would repeat the work of a later one.
+  // The recorded version cannot be used if it would repeat the work of a later version.
   ['a take', 'a charge, b charge', 'a charge', true, 'retry-does-not-fit'],
   ['take', 'charge, charge needy', 'charge', true, 'retry-does-not-fit'],
   ['take', 'take tip, take needy', 'tip', true, 'earlier'],

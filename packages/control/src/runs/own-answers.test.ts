@@ -26,7 +26,7 @@ async function start(requestsOf = (_call: number): readonly CloudRequest[] => []
   return { ...server, clock };
 }
 
-/** Accepts a run with a wait behind each node but the last. Each wait asks its node's result. */
+/** Accepts a run with a wait after each node except the last. Each wait's question is its node's result. */
 async function accept(
   { catalog, invocations }: MemoryServer,
   { waits = 1, timeoutMs = 0, key = '', id = undefined as string | undefined } = {},

@@ -51,7 +51,7 @@ function outline(before, event, stepContext = now) {
   return [run?.state.status ?? 'gone', saved, effects.map(({ type }) => type)].flat().join(' ');
 }
 
-// What a state does with an event. A state that is not named ignores it.
+// The expected result of each event in each state. A state that is not listed ignores the event.
 const ENDS = 'ended (answer) end';
 const SUSPENDS = 'suspended (record) checkpoint';
 const ROWS = [

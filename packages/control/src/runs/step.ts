@@ -683,9 +683,9 @@ function conclude(
 }
 
 /**
- * A synchronous call gets less allowance for delays than an accepted run, so its timeout is not the final
- * outcome of an accepted run with the same key. The timeout keeps that key, and the run continues under a new
- * key, as after a fault.
+ * Fewer timeouts are excused for a synchronous call than for an accepted run, so a call's timeout is not the
+ * final outcome of an accepted run with the same key. The timeout keeps that key, and the run continues under
+ * a new key, as after a fault.
  */
 function afterTimeOutOfCall(
   run: Run,

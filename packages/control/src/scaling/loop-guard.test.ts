@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { LoopGuard } from './loop-guard.ts';
 
-/** A loop on which a call costs 1 ms. Returns a function that plays one turn and gives the calls taken. */
+/**
+ * An event loop on which a call costs 1 ms. Returns a function that runs one turn and returns the admitted
+ * calls.
+ */
 function startLoop() {
   let nowMs = 0;
   const atEnd = [];

@@ -11,7 +11,7 @@ import { Table } from './table.ts';
 const SIZES = { prefix: 'table/sizes/', title: 'Sizes', schema: z.number() };
 const FULL = { type: 'storage-full', detail: 'No room.' } as const;
 
-/** Tables on one store. Their timers end when the test says so. */
+/** Tables on one store. Their timers fire only when the test says so. */
 function start(ownStore: Store = memoryStore()) {
   const { ports, endTimers, waiting: timers, warnings } = makeTestPorts();
   const view = { holders: new Map(), machines: [] };

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { Lineages } from './lineages.ts';
 
-/** Plays the runs that these notes lead to, level by level. @param next the names that a run leads to */
+/**
+ * Simulates the runs that these notes lead to, level by level.
+ * @param next the names that a run leads to
+ */
 function play(kind, first: string[], next: (name: string, depth: number) => string[]) {
   const [conditions, timers] = [[], []];
   const scope = {

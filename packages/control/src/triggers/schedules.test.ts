@@ -9,7 +9,7 @@ import { hostOf, putFunction, testOptions } from '../testkit/test-server.ts';
 const MINUTE = 60_000;
 const DAY = 24 * 60;
 const MINUTELY = { everyMs: MINUTE };
-/** Times are minutes from here. */
+/** Times in these tests are minutes since this origin. */
 const ORIGIN_MS = Date.UTC(2030, 0);
 const msOf = (minutes: number): number => ORIGIN_MS + minutes * MINUTE;
 const iso = (minutes: number): string => new Date(msOf(minutes)).toISOString();
@@ -41,7 +41,7 @@ async function startAt(minutes: number, { restarts, workers = 1 }: Start = {}) {
   const server = await startMemoryServer({
     ...testOptions(),
     ...{ host, workers, timers: clock },
-    // The roles' timers never end, so that only the services' are seen and woken.
+    // The roles' timers never fire, so that the test sees and fires only the services' timers.
     clock: Object.assign(new ManualClock(), { nowMs: clock.nowMs }),
     restarts: { ownStore, nodeStore, incarnation },
   });
@@ -103,7 +103,7 @@ test('times from while a schedule was disabled or different do not run, and savi
   expect(await server.visit(1.5, 3.5)).toEqual([]);
   await server.put(MINUTELY);
   expect(await server.visit(3.6)).toEqual([]);
-  // The save comes between a due time and the look at it.
+  // The save happens after a due time and before the check that would run it.
   server.clock.set(msOf(4.1));
   await server.put(MINUTELY, { consistency: 'causal' });
   expect(await server.visit(4.1)).toEqual([4]);
@@ -149,7 +149,7 @@ test('the times of a short downtime all run, in their order and after a resumed 
   expect(await late.count()).toBe(5);
 });
 
-/** A schedule of every second, whose runs last until the test ends them. Times are seconds. */
+/** A schedule that is due every second, whose runs last until the test ends them. Times are in seconds. */
 async function startHeldRuns() {
   const server = await startAt(0.5 / 60);
   const { gateway } = server.cluster;
@@ -164,7 +164,7 @@ async function startHeldRuns() {
   return {
     ...server,
     lookAt,
-    /** Lets the time pass in steps that are too short for a stall. */
+    /** Advances time in steps that are too short to count as a stall. */
     pass: async (from: number, to: number) => {
       for (let seconds = from; seconds <= to; seconds += 0.25) await lookAt(seconds);
     },

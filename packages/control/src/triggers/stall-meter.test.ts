@@ -6,7 +6,7 @@ import { untilIdle } from '../testkit/manual-clock.ts';
 import { makeTestPorts } from '../testkit/test-ports.ts';
 import { probeCluster, serveProbes } from './stall-meter.ts';
 
-/** Three machines, of which m1 is the controller. A cut link holds its calls, and a broken one fails them. */
+/** Three machines, with m1 as the controller. Calls hang on a cut link, and fail on a broken link. */
 function startThree({ stateOfThird = 'ready' } = {}) {
   const { ports } = makeTestPorts();
   const handlers = new Map<string, PeerHandler>();
