@@ -91,7 +91,7 @@ export interface BatchDependencies {
   readonly triggers: Triggers;
 }
 
-/** The changes of an intent whose version is still the newest. */
+/** The intent's changes that nobody has overwritten since. */
 function stillMade<T extends Definition>(
   definitions: Definitions<T>,
   changes: readonly (MadeChange & { readonly before?: T | undefined })[],
@@ -147,7 +147,7 @@ export class BatchIntent {
     ]);
   }
 
-  /** @param history is saved in the same write, so a deploy is either remembered or undone */
+  /** @param history saved in the same write, so that a deploy is either recorded or undone */
   remove(history?: HistoryChange): Promise<void> {
     const { ownStore } = this.#deps.cluster;
     return history === undefined

@@ -56,7 +56,7 @@ export interface Batch {
   readonly dags: readonly Change<DagDraft, Dag>[];
   /** Each body has `enabled` set, and uses the current name of its target. */
   readonly triggers: readonly NamedBody[];
-  /** The ids of deleted triggers that come back. */
+  /** The ids of deleted triggers that are being restored. */
   readonly triggerIds?: ReadonlyMap<string, string> | undefined;
   /** The names to delete, each DAG before its sub-DAGs. Requires `history`. */
   readonly removed?: Names | undefined;
@@ -70,7 +70,7 @@ export interface WriteOptions {
   readonly actor?: string | undefined;
 }
 
-/** A record's size on disk beyond its content. */
+/** The disk overhead of a record, in addition to its content. */
 const RECORD_BYTES = 256;
 /** Limits the size of the intent, which is a single record with everything that the batch replaces. */
 const REPLACED_BYTES_MAX = 64 * 1024 * 1024;

@@ -1,5 +1,5 @@
 /**
- * Brings a bundle into a space. Everything is checked and built before the first write.
+ * Imports a bundle into a space. Everything is checked and built before the first write.
  */
 import type { bundleBody, BundleImported, FunctionBody, ProjectDetail } from '@stormglass/contract';
 import type { Endpoints } from '../ports/endpoints.ts';
@@ -81,7 +81,10 @@ interface ImportOptions extends DraftOptions, WriteOptions {
 type Planned = Batch & { readonly answer: BundleImported };
 type Built = readonly [draft: FunctionDraft, digestOfBody: string];
 
-/** Enough to keep the builds busy, while other requests need not wait behind a whole bundle. */
+/**
+ * Enough concurrent builds to keep the builder busy, without making other requests wait behind a whole
+ * bundle.
+ */
 const DRAFTS_AT_ONCE = 8;
 
 const EXPECTED = {

@@ -1,6 +1,6 @@
 /**
- * Definitions as a bundle has them: the bodies of their PUTs, without versions, tags and times, and in a
- * fixed order. So equal spaces give equal text.
+ * Converts definitions to their form in a bundle: the bodies of their PUT requests, without versions, ETags
+ * and timestamps, and in a fixed order. So equal spaces export identical text.
  */
 import { type Bundle, dagEdge, dagNode } from '@stormglass/contract';
 import type { Trigger } from '../tables/trigger-record.ts';

@@ -33,7 +33,7 @@ interface Remembered {
   readonly deploy: Deploy;
 }
 
-/** The path with the name that its definition has now; `undefined` if that is gone. */
+/** The path under its definition's current name; `undefined` if the definition has been deleted. */
 function currentPathOf({ catalog, triggers }: BatchDependencies, path: string): string | undefined {
   const [list, name = ''] = path.split('/');
   const now =
@@ -60,7 +60,7 @@ export async function deploysIn(cluster: ControlCluster): Promise<readonly Remem
 const projectsCodecIn = ({ cluster }: BatchDependencies) =>
   cluster.ports.codecOf((stored) => projectsRecord.parse(stored));
 
-/** The projects of the names that exist now. A function or DAG stays with its project over a rename. */
+/** Maps each existing name to its project. A renamed function or DAG stays with its project. */
 export async function projectsIn(deps: BatchDependencies): Promise<Projects> {
   const bytes = await deps.cluster.ownStore.load(PROJECTS_KEY);
   const projects = new Map<string, string>();
@@ -205,6 +205,6 @@ export async function lastDeployIn(
   const last = own.at(-1);
   const isFirst =
     own.length === 1 && LISTS.every((list) => last?.deploy[list].every((one) => !one.before));
-  // Going back before the first deploy would only delete the service.
+  // Rolling back the first deploy would only delete the service, so do not offer it.
   return isFirst ? undefined : last;
 }

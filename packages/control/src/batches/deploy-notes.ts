@@ -15,7 +15,7 @@ interface Settings {
   readonly dags: readonly DagDraft[];
 }
 
-/** The settings beyond the limits of a space. */
+/** The settings that exceed the space's limits, and are lowered to them. */
 export function loweredIn(space: SpaceId, { functions, dags }: Settings): Lowered {
   if (space === MAIN_SPACE) return [];
   const { timeoutMs, memoryMb } = SPACE_LIMITS;

@@ -148,7 +148,7 @@ export function namesBeyond(
   };
 }
 
-/** The names of other projects that the space has and the drafts lack. */
+/** The names that pruning spares because they belong to other projects. */
 export const sparedBy = (
   deps: BatchDependencies,
   drafts: Drafts,
@@ -258,7 +258,10 @@ const nothingBefore = (project = ''): Failure => ({
   detail: `The server remembers no deploy${project && ` of the project ${project}`} before the last one, so nothing has changed.`,
 });
 
-/** The deploy without the names that another project has deployed since, and those names. */
+/**
+ * Splits a deploy into the part that this project still owns, and the names that another project has deployed
+ * since.
+ */
 function ownPartOf(whole: Deploy, deployer: Deployer) {
   const kept: string[] = [];
   const own = <T extends { readonly name: string }>(list: keyof Names, noted: readonly T[]): T[] =>

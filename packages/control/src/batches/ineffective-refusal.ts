@@ -1,5 +1,5 @@
 /**
- * Refuses the deploy of a definition whose edition allows no declaration without effect.
+ * Refuses to deploy a definition with a declaration that can have no effect, if its edition forbids that.
  */
 import type { BundleImported } from '@stormglass/contract';
 import {
@@ -49,7 +49,7 @@ const reviewsOf = (
   })),
 ];
 
-/** @param planned the answer of the bundle's plan, which has looked at its triggers with their targets */
+/** @param planned the result of planning the bundle, which has checked its triggers against their targets */
 export function checkIneffectiveSettings(
   declared: Declared,
   planned: BundleImported,

@@ -1,5 +1,5 @@
 /**
- * The values of keys without their versions, as copies and bundles move them, and writing them back.
+ * Reads and writes the values of keys without their versions, as copies and bundles transfer them.
  */
 import {
   applyMerge,
@@ -55,7 +55,10 @@ function operandOf(entry: KeyValue): MergeOperand | undefined {
 
 const ANY_STAMP = { writer: '', counter: 1, timestamp: 1, dependencies: NO_DEPENDENCIES };
 
-/** The entry as its key would return it: a set sorted, and so on. `undefined` if it does not fit its kind. */
+/**
+ * Normalizes the entry to what a read would return, such as a sorted set. `undefined` if it does not fit its
+ * kind.
+ */
 export function normalized(entry: KeyValue): KeyValue | undefined {
   if (!isLattice(entry)) return entry;
   const operand = operandOf(entry);
@@ -86,7 +89,10 @@ export async function writeValue(
 
 const KEYS_AT_ONCE = 200;
 
-/** Storage saves the writes of one part together, and other requests get their turn between parts. */
+/**
+ * Splits items into chunks. Storage saves a chunk's writes together, and other requests can run between
+ * chunks.
+ */
 export function* inParts<T>(items: readonly T[]): Generator<readonly T[]> {
   for (let at = 0; at < items.length; at += KEYS_AT_ONCE) yield items.slice(at, at + KEYS_AT_ONCE);
 }

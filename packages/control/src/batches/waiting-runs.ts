@@ -1,5 +1,5 @@
 /**
- * Counts the suspended runs that a deploy or a rollback concerns, by their function or DAG.
+ * Counts the suspended runs that a deploy or a rollback affects, by their function or DAG.
  */
 import type { BundleImported } from '@stormglass/contract';
 import { isNoteId } from '@stormglass/runtime';
@@ -57,7 +57,7 @@ function isConcerned(catalog: Catalog, after: Lookup, program: Program): boolean
   });
 }
 
-/** Whether the change brings back the very code that the program has, as a rollback may. */
+/** Whether the change restores exactly the code that the program has, as a rollback may. */
 async function isRestored(catalog: Catalog, after: Lookup, program: Program): Promise<boolean> {
   const target = newestOf(catalog, program);
   const next = target && after[program.kind](target.name);

@@ -137,7 +137,7 @@ export interface DefinitionBatch {
   readonly dags: readonly Conditional<DagDraft>[];
   /** Stored with every version in the batch, so that they can be recognised after a crash. */
   readonly nonce: string;
-  /** The drafts are former versions, which come back even if they do not fit each other. */
+  /** The drafts are earlier versions, which are restored even if they are incompatible with each other. */
   readonly isUndo?: boolean;
   readonly actor?: string | undefined;
 }
@@ -422,7 +422,7 @@ export class Catalog {
     return reachOf(target.dag, this.lookup(brought));
   };
 
-  /** Today's name of a function or a DAG that may have been renamed. */
+  /** The current name of a function or DAG that may have been renamed. */
   readonly nameOf = (kind: DefinitionKind, name: string): string =>
     this.of(kind).find(name)?.name ?? name;
 
@@ -454,7 +454,7 @@ export class Catalog {
     return artifactBytesOf(drafts) - artifactBytesOf(replaced);
   }
 
-  /** A limited space must have room for the artifacts that these add. */
+  /** Refuses the drafts if a limited space has no room for their artifacts. */
   async refusalOfArtifacts(drafts: readonly FunctionDraft[]): Promise<Failure | undefined> {
     const { space, client } = this.#cluster;
     const added = this.artifactGrowthOf(drafts);

@@ -1,5 +1,5 @@
 /**
- * The warnings of saving DAGs: about themselves, and about the nodes of other DAGs that run them.
+ * Finds the warnings for saving DAGs, both about those DAGs and about the nodes of other DAGs that run them.
  */
 import type { DagWarning } from '@stormglass/contract';
 import {

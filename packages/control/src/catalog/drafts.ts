@@ -45,13 +45,13 @@ export function draftOf(name: string, body: z.output<typeof dagBody>): DagDraft 
     : { name, ...rest, layout: layoutOf(layout, body.nodes) };
 }
 
-/** The nodes with the names that `rename` gives their functions and sub-DAGs. */
+/** Applies `rename` to the functions and sub-DAGs that the nodes call. */
 export const withCallees = (
   nodes: readonly DagNode[],
   rename: Readonly<Record<'function' | 'dag', (name: string) => string>>,
 ): DagNode[] => nodes.map((node) => withCallee(node, rename[calleeKindOf(node)](calleeOf(node))));
 
-/** The definition with the name that `rename` gives the handler of its `onFailure`. */
+/** Applies `rename` to the definition's `onFailure` handler. */
 export const withHandler = <T extends { readonly onFailure?: OnFailure | undefined }>(
   definition: T,
   rename: Parameters<typeof withCallees>[1],

@@ -1,5 +1,5 @@
 /**
- * Puts together, from the archive, the definitions with which a run was accepted.
+ * Reassembles from the archive the definitions with which a run was accepted.
  */
 import type { Dag, FunctionDefinition } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
@@ -26,7 +26,7 @@ async function versionsOf<T extends Definition>(
   return found;
 }
 
-/** The version that was the newest at a time, under this name. */
+/** The version that was the newest at `atMs`, returned under `name`. */
 async function versionAt<T extends Definition>(
   definitions: Definitions<T>,
   newest: T | undefined,

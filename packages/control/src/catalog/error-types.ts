@@ -27,7 +27,7 @@ function comparedTypes(part: Expression): string[] {
   );
 }
 
-/** @param what names the condition, and begins a sentence */
+/** @param what describes the condition, as the subject of the warning */
 function findingsOf(what: string, text: string | undefined): string[] {
   const parsed = text === undefined ? undefined : parseCondition(text);
   if (parsed?.ok !== true || !('expression' in parsed.condition)) return [];

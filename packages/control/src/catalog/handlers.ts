@@ -1,5 +1,5 @@
 /**
- * The checks of `onFailure` among the definitions of a space.
+ * Validates the `onFailure` handlers among the definitions of a space.
  */
 import {
   type DagOf,

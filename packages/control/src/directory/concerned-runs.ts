@@ -47,8 +47,8 @@ export class ConcernedRuns {
   }
 
   /**
-   * Each run as a member of its groups.
-   * @param oldestBlock of the history; `Infinity` without one
+   * Each run's memberships in groups.
+   * @param oldestBlock the history's oldest block; `Infinity` if there is no history
    */
   all(oldestBlock: number): Promise<readonly (readonly Member[])[]> {
     return this.#lock(async () => {

@@ -52,7 +52,7 @@ export class FailedRuns {
     });
   }
 
-  /** @returns the failed runs that only a pin keeps */
+  /** @returns the failed runs that the history keeps only because they are pinned */
   async #catchUp(): Promise<readonly Member[]> {
     // Each page has its own copies of the groups, so share one object per group.
     const groups = new Map<string, Group>();

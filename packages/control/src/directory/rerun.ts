@@ -256,7 +256,7 @@ const notKept = (node: NodeId | undefined, what: string): Failure => ({
   detail: `The history lacks ${what}. It keeps up to 256 KB for a traced run with "keepResults": true.`,
 });
 
-/** @param mocks need no outcome from the earlier run */
+/** @param mocks the mocked nodes, which need no outcome from the earlier run */
 export function givenOfRerun(
   { only, from }: Rerun,
   past: PastRun,
@@ -283,7 +283,7 @@ export function givenOfRerun(
       return fail(notKept(id, `the result of ${id}`));
     else if (outcome.status === 'returned') given.set(id, { ...outcome, ...MARKS });
     else {
-      // A failure that none of the running nodes is there to handle must not fail the new run.
+      // Skip a failed node if no rerun node handles its failure, or that old failure would fail the new run.
       const taken = takenEdges(edges, outcome);
       const isHandled = !taken.ok || taken.value.keys().some(({ to }) => running.has(to));
       given.set(id, outcome.status === 'failed' && isHandled ? { ...outcome, ...MARKS } : SKIPPED);

@@ -82,7 +82,7 @@ export const forgottenRetry = (id: InvocationId): Failure => ({
 
 export class Retries {
   readonly #deps: RetriesDependencies;
-  /** Set in a cluster, whose machines outlive their term. */
+  /** Set in a cluster, where a machine keeps running after its term as controller has ended. */
   #term: AbortSignal | undefined;
 
   constructor(deps: RetriesDependencies) {

@@ -58,7 +58,7 @@ export interface RunDirectoryDependencies {
   readonly cluster: ControlCluster;
   readonly invocations: InvocationService;
   readonly catalog: Catalog;
-  /** On the controller of a cluster, for `main`. */
+  /** Set only for `main`, on the controller of a cluster. */
   readonly remote?: RemoteRuns | undefined;
   readonly history: HistoryPort;
   readonly log: Pick<EventLog, 'trace'>;
@@ -144,7 +144,7 @@ export class RunDirectory {
     this.onAdded(id);
   }
 
-  /** Whether a synchronous run of a cluster waits for {@link onAdded}, to be pinned. */
+  /** Whether a synchronous run of a cluster is waiting for {@link onAdded} so that it can be pinned. */
   get hasEarlyPins(): boolean {
     return this.#pinnedEarly.values().some((id) => machineOfInvocation(id) !== undefined);
   }
@@ -195,8 +195,8 @@ export class RunDirectory {
   }
 
   /**
-   * Takes the run out of *To do*, or puts it back. Resolves when that is durable.
-   * @param group only the entry of this group, which the run has
+   * Removes the run from *To do*, or puts it back. Resolves when that is durable.
+   * @param group changes only the run's entry in this group
    */
   async dismiss(run: RunRecord, isDismissed: boolean, group?: string): Promise<void> {
     const { id, status, concerns: before = [] } = run;

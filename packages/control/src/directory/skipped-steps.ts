@@ -84,7 +84,7 @@ function hasHadEdge(change: DagChange, path: string, edge: DagEdge, stage: Stage
   });
 }
 
-/** The first edge into the node that the run has not passed. */
+/** The first edge into the node that the earlier DAG did not have. */
 function newEdgeInto(change: DagChange, dag: Dag, path: string, stage: Stage): DagEdge | undefined {
   const earlier = earlierPathOf(change, path) ?? path;
   const { edges: old = [] } = dagAround(change.before, earlier) ?? {};
@@ -100,7 +100,7 @@ function newEdgeInto(change: DagChange, dag: Dag, path: string, stage: Stage): D
 const kindOf = ({ wait, dag, each, repeat }: DagNode): string =>
   [wait, dag, each, repeat].map((field) => field !== undefined).join();
 
-/** Why the run cannot count this node, which it has begun or ended, as passed. */
+/** Why the run cannot treat this node as passed, although it has started or finished it. */
 function incompatibilityOfPassed(
   change: DagChange,
   dag: Dag,

@@ -56,7 +56,9 @@ export class Supersessions {
     this.links.retain(retention);
   }
 
-  /** For showing a run: also `undefined` if storage does not answer in time. */
+  /**
+   * Finds what superseded a run, for display. Also returns `undefined` if storage does not respond in time.
+   */
   async forDisplay(run: RunRecord): Promise<Supersession | undefined> {
     const { id, related: { deliveryKey } = {}, retriedBy } = run;
     const { accepted, scope } = this.#deps.invocations;
@@ -107,7 +109,7 @@ export class Supersessions {
     return family.includes(segmentOfId(invocation).run);
   }
 
-  /** The answers under the delivery's key, and under each key that has taken its place. */
+  /** The answers recorded under the delivery's key, and under each key that has replaced it. */
   async *#recordedAnswers(deliveryKey: string): AsyncGenerator<InvocationAnswer> {
     const { gateway } = this.#deps.cluster;
     const first = decodeDeliveryKey(deliveryKey);

@@ -18,7 +18,7 @@ export interface KeyUse {
   readonly isByDryRun?: boolean | undefined;
 }
 
-/** A shorter value may be part of a key by chance. */
+/** A shorter value could appear in a key by chance. */
 const TELLING_LENGTH_MIN = 3;
 const RESULT_LENGTH_MIN = 6;
 const WORD = /[\p{L}\p{N}]+/gu;

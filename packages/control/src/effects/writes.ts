@@ -97,7 +97,7 @@ export function writesOf(traced: TracedRun): { committed: WriteEffect[]; dropped
   const effectOf = (write: WriteRecord): WriteEffect => {
     const { key, node, version } = write;
     const read = firstReads.get(`${attemptOf(write)} ${key}`);
-    // After a flush, the value that the run has read is no longer the one that the write would replace.
+    // After a flush, the write would replace the flushed value, not the value that the run read.
     const isFlushed = writesByKey
       .get(key)
       ?.some((one) => one !== write && attemptOf(one) === attemptOf(write) && isMerged(one));

@@ -129,7 +129,7 @@ export class ClosedBacklog {
     this.#size.batches += sign * batches.length;
   }
 
-  /** Whether the other groups alone fill the log. */
+  /** Whether the log is full even without this group, so that the group can be dropped. */
   #isSpare({ count, length, batches }: Group): boolean {
     return (
       this.#size.count - count >= this.#limits.count ||

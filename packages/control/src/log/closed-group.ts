@@ -9,7 +9,7 @@ import { machineOfInvocation, periodOfInvocation } from '../protocol/invocation-
 import { isEntry, type LogItem, readItems, writeItems } from '../protocol/log-items.ts';
 import { inCausalOrder } from './causal-order.ts';
 
-/** The history's way to compress and index events. */
+/** The history's functions for compressing and indexing events. */
 export interface EventPacker {
   readonly compress: (text: string) => Uint8Array;
   readonly decompress: (bytes: Uint8Array) => string;

@@ -26,12 +26,12 @@ import { RunSummaries, type RunSummary } from './run-summaries.ts';
 /** Roughly the events of 1,000 traced invocations of a five-node DAG. */
 const EVENT_LOG_CAPACITY = 32_768;
 /**
- * Characters of all events. Reached only with huge events, such as those of a key with thousands of
- * siblings.
+ * The limit on the total characters of all events. Only huge events reach it, such as those of a key with
+ * thousands of siblings.
  */
 const EVENT_LOG_LENGTH_MAX = 16 * 1024 * 1024;
 
-/** Holds the texts of the entries, numbered from 1, where they cost the garbage collector nothing. */
+/** Stores the entries' texts, numbered from 1, where the garbage collector does not have to scan them. */
 export interface TextRing {
   readonly push: (text: string) => void;
   readonly at: (number: number) => string;
@@ -62,7 +62,7 @@ const outcomes: readonly ReadOutcome[] = ['hit', 'miss', 'upstream'];
 const NO_READ = 0;
 const SERVER = 'server';
 
-/** The numbers of the kind and of the outcome that a letter of a run line stands for. */
+/** For each letter of a run line, the numeric codes of its event kind and read outcome. */
 const numbersOfLetter = new Map(
   Object.entries(lineEvents).map(([letter, { kind, outcome }]) => [
     letter,
@@ -297,7 +297,7 @@ export class EventLog {
 
   #readAt(at: number): CountedRead | undefined {
     const read = this.#reads[at] ?? NO_READ;
-    // V8 looks a negative index up as a name, which is slow.
+    // Avoid a negative index, which V8 looks up as a property name. That is slow.
     const outcome = read === NO_READ ? undefined : outcomes[read - 1];
     return outcome === undefined ? undefined : { worker: this.#placeAt(at), outcome };
   }

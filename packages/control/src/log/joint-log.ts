@@ -29,7 +29,7 @@ const MARKS_PER_ROUND = 2 ** 16;
 
 /** Collects the events of all of this machine's processes. */
 interface Hub {
-  /** Runs `step` at this point of the machine's events. */
+  /** Runs `step` in order with the machine's events. */
   readonly inEventOrder: (step: () => void) => void;
   readonly whenLogged: () => Promise<unknown>;
   readonly setLogBehind: (isBehind: boolean) => void;
@@ -41,7 +41,10 @@ export interface MarkedLinks extends Pick<Peers, 'onLink'> {
     readonly onSent: (mark: number) => void;
     readonly onReceived: (from: MachinePeer, mark: number) => void;
   }) => void;
-  /** Reports the current mark if it is in use. Later messages have at least this one. */
+  /**
+   * Advances the mark, so that later messages carry at least `mark`. First reports the current mark if it is
+   * in use.
+   */
   readonly skipMarksTo: (mark: number) => void;
 }
 

@@ -18,7 +18,7 @@ const OVERDUE_MS = 20;
 const BATCH_LENGTH_MAX = 256 * 1024;
 const IN_FLIGHT_LENGTH_MAX = 2 * MEGABYTE;
 const MARK_LENGTH = 32;
-/** Above this backlog traces are thinned, until it has halved. */
+/** Above this backlog, traces are thinned until the backlog has halved. */
 const THIN_LENGTH = 8 * MEGABYTE;
 /** Multiples of `THIN_LENGTH`: at the first, new runs are dropped; at the second, nearly all events are. */
 const [SKIP_RUNS_FACTOR, FULL_FACTOR] = [4, 6];
@@ -56,7 +56,7 @@ interface Kept extends LogBatch {
   readonly waiters: (() => void)[];
 }
 
-/** Lasts from an `open` to the first failure. */
+/** One connection attempt, which lasts from an `open` to the first failure. */
 interface Attempt {
   readonly target: FeedTarget;
   readonly end: (nothing: undefined) => void;

@@ -15,7 +15,7 @@ export interface RunSummary {
   isForgotten: boolean;
   /** The image has skipped some events, so its per-node detail is incomplete. */
   hasGaps: boolean;
-  /** The image contains the run, so the run's end must be folded too. */
+  /** The image contains the run, so the run's end event must be applied to the image too. */
   isInView: boolean;
 }
 

@@ -12,7 +12,7 @@ export interface Disk {
   readonly reserve: (bytes: number) => Failure | undefined;
   /** The store keys of the records that cannot be read. */
   readonly damaged: () => readonly string[];
-  /** Names a damaged record and the remedy, for a refusal. */
+  /** Describes a damaged record and how to fix it, for an error message. */
   readonly describeDamage: (storeKey: string) => string;
   /** Makes the next start wipe the remains of deleted records. */
   readonly requestPurge: (deletedSpace?: SpaceId) => Promise<void>;

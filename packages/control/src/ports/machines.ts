@@ -23,7 +23,7 @@ export interface Machines {
   readonly view: () => ClusterView;
   /** Listens until the returned function is called. */
   readonly onChange: (listener: (view: ClusterView, before: ClusterView) => void) => () => void;
-  /** `undefined` while nobody holds the controller. */
+  /** `undefined` while no machine is the controller. */
   readonly controller: () => MachineId | undefined;
   readonly hasLease: () => boolean;
   readonly waits: () => MachineWaits;

@@ -12,7 +12,7 @@ export interface Boundaries {
   readonly wholeNumber?: boolean | undefined;
 }
 
-/** Matches the DAGs or functions with these ids. Several deleted ones can have had one name. */
+/** Matches the DAGs or functions with these ids. Several deleted definitions can have had the same name. */
 export interface TargetFilter {
   readonly kind: DefinitionKind;
   readonly ids: readonly string[];
@@ -106,7 +106,9 @@ export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
     (mark) => filter[mark] === true,
   );
 
-/** Whether a run with this status can match: it has no worker, duration, result or retry yet. */
+/**
+ * Whether an unfinished run can match the filter. Such a run has no worker, duration, result or retry yet.
+ */
 export const findsUnfinished = (filter: RunFilter, status: 'running' | 'suspended'): boolean =>
   isOneOf<string>(status, filter.status) &&
   (filter.worker ?? filter.minMs ?? filter.maxMs ?? filter.minWorkMs) === undefined &&

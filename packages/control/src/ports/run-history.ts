@@ -55,7 +55,10 @@ export interface FailurePage {
   readonly runs: readonly FailedMember[];
   readonly lastBlock: number;
   readonly oldestBlock: number;
-  /** Only on the page that reaches the newest block: the failed runs that only a pin keeps. */
+  /**
+   * The failed runs that are kept only because they are pinned. Set only on the page that reaches the newest
+   * block.
+   */
   readonly pinned?: readonly Member[];
 }
 

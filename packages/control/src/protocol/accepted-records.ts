@@ -79,14 +79,14 @@ const waitingState = z.object({
    * wait.
    */
   programKey: z.string().optional(),
-  /** By path, the values for waits that no segment has been given yet. */
+  /** By path, the resume values that have not been given to a segment yet. */
   kept: keptValues,
   /** The first segment is not queued before this time. Removed at the first checkpoint. */
   startAtMs: z.number().optional(),
   /** While the run is suspended: its due time in the index. */
   dueMs: z.number().optional(),
   isCancelled: z.boolean().optional(),
-  /** The attempts of the earlier segments, without the first of each. */
+  /** The number of restarts in earlier segments: all attempts except the first of each segment. */
   restarts: z.number().optional(),
   /** Whether item results of this run have been saved in separate parts. */
   hasParts: z.boolean().optional(),
@@ -97,7 +97,10 @@ const waitingState = z.object({
     .optional(),
 });
 
-/** The runs that have led to a run through notes: their first cause, and their triggers and targets. */
+/**
+ * The chain of runs that led to a run through notes: its root cause, and the triggers and targets along the
+ * way.
+ */
 const lineage = z.object({
   cause: z.string(),
   depth: z.number(),
@@ -126,7 +129,7 @@ export const relatedRuns = z.object({
 });
 export type RelatedRuns = z.infer<typeof relatedRuns>;
 
-/** The run that has done the work of a failed one, because it had the same idempotency key. */
+/** The run that did a failed run's work, because it had the same idempotency key. */
 export const supersession = z.object({
   by: z.string(),
   /** Approximately when that run committed, in milliseconds since 1970. */
@@ -219,7 +222,7 @@ export const acceptedInvocation = z.object({
     })
     .optional(),
   waiting: waitingState.optional(),
-  /** The cancellation of a shielded run that has no `waiting`. */
+  /** Records the cancellation of a shielded run that has no `waiting`. */
   isCancelled: z.boolean().optional(),
   slot: keptSlot.optional(),
   /** The most recent moves, oldest first. */
@@ -313,7 +316,7 @@ export const concern = z.object({
   cases: z.array(z.string()).optional(),
   /** As in the mark of a `repeated-request`. Absent up to 1.3.0. */
   isAbandoned: z.boolean().optional(),
-  /** If absent, as up to 1.2.0, the entry is dismissed with its succeeded run. */
+  /** If absent, as it is up to 1.2.0, the entry is dismissed together with its succeeded run. */
   isDismissed: z.boolean().optional(),
   /** Whether the run was started by a failure trigger, directly or indirectly. */
   isOfAlert: z.boolean().optional(),

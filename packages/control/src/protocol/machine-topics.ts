@@ -33,8 +33,8 @@ export const machineTopics = {
     timeoutMs: STATUS_TIMEOUT_MS,
   }),
   /**
-   * Answered with the requests that the machine's HTTP endpoints have refused since `fromMs`. With `calls`,
-   * with the refused calls of that name, for each `second`.
+   * Answered with the requests that the machine's HTTP endpoints have refused since `fromMs`. If `calls` is
+   * set, answered instead with the refused calls of that name, per `second`.
    */
   refused: topic({
     name: 'machine.refused',
@@ -99,7 +99,7 @@ export const CONTROLLER_CLOSING = topic({
   answer: z.null(),
 });
 
-/** Has a machine load these Python functions. Answered with those that have failed. */
+/** Asks a machine to load these Python functions. Answered with the functions that failed to load. */
 export const WARM_FUNCTIONS = topic({
   name: 'functions.warm',
   request: z.array(z.string()),

@@ -34,7 +34,7 @@ export interface Program extends VersionReference {
 /** Marks the name of a sub-DAG in the stored form. No name has a colon. */
 const SUB_DAG = 'dag:';
 
-/** The id in the runs of a draft whose name had no definition yet. */
+/** The id that a draft's runs use if no definition had the draft's name yet. */
 export const unpublishedId = (name: string): string => `draft:${name}`;
 
 export function makeProgram(

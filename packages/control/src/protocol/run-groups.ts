@@ -165,7 +165,9 @@ export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   };
 };
 
-/** The run in the groups of its failure or its waits, whether or not it has been retried or dismissed. */
+/**
+ * The run's memberships in the groups for its failure or its waits, even if it has been retried or dismissed.
+ */
 export function membersOf(run: RunRecord): readonly Member[] {
   if (isTrial(run)) return [];
   if (run.status === 'failed') return [failedMemberOf(run)];

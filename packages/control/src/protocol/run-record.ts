@@ -6,7 +6,7 @@ import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
 import type { Concern, RelatedRuns, RunMove, Supersession } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
 
-/** The last fault of the platform that an accepted run has met. */
+/** The most recent platform fault of an accepted run. */
 export interface Retry {
   readonly failure: Failure;
   /** The attempts up to that fault. */
@@ -60,8 +60,9 @@ export interface RunRecord {
    */
   readonly isAccepted: boolean;
   /**
-   * For an endpoint's accepted run that has ended: whether its caller was still waiting for the result. If not,
-   * the caller got 202. Also `false` for a trigger's run that could not start. Absent before data format 19.
+   * For an endpoint's accepted run that has ended: whether its caller was still waiting for the result. If
+   * not, the caller got 202. Also `false` for a trigger's run that could not start. Absent before data format
+   * 19.
    */
   readonly wasAwaited?: boolean | undefined;
   /** The block that was open when the run started. Dropping that block drops the run. */
@@ -182,7 +183,8 @@ export const lacksArguments = (run: RunRecord): boolean =>
 /** Whether {@link NOT_KEPT} in `arguments` is really a placeholder; `undefined` if they do not contain it. */
 export function lacksShownArguments(run: RunRecord): boolean | undefined {
   if (!run.arguments.includes(NOT_KEPT)) return undefined;
-  // A retry also shows the arguments of the nodes that it did not run again, which its field does not cover.
+  // A retry also shows the arguments of nodes that it did not rerun, and `lacksArguments` does not cover
+  // those.
   return run.related?.retryOf !== undefined || lacksArguments(run);
 }
 
@@ -271,7 +273,10 @@ export function parseRuns(text: string): readonly RunRecord[] {
 export const LISTED_LENGTH_MAX = 2_000;
 const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 
-/** A list looks this far for the first fields of long arguments, which may follow a request's headers. */
+/**
+ * How much of long arguments a list searches for their first fields, which may come after a request's
+ * headers.
+ */
 export const SEARCHED_ARGUMENTS_LENGTH_MAX = 8_000;
 
 /** Truncates a record for a list, so that a page of large runs stays small. */

@@ -43,7 +43,7 @@ const textOfRuns = (runs: readonly RunRecord[]): string => runs.map(runText).joi
 const runBatch = z.object({
   /** Records in their stored form. */
   runs: z.string(),
-  /** The ids of those for which `isDuplicate` holds. */
+  /** The ids of the runs for which `isDuplicate` is true. */
   duplicates: z.array(z.string()),
   /** A controller may have received the batch already. */
   isRepeated: z.boolean(),
@@ -113,7 +113,7 @@ export const CANCEL_RUN = topic({ name: 'runs.cancel', request: z.string(), answ
 
 const pastRun = z.object({
   kind: z.enum(['dag', 'function']),
-  /** The function that an accepted run has called alone, under the name that it had then. */
+  /** For an accepted run of a single function: that function, under the name that it had at the time. */
   function: z.object({ id: z.string(), name: z.string() }).optional(),
   status: z.string(),
   consistency: z.string(),
@@ -245,7 +245,7 @@ export const RETRY_RUN = topic({
   }),
 });
 
-/** All that the run of an `onFailure` takes from the run that has failed. */
+/** The data that an `onFailure` run receives from the failed run. */
 const handling = z.object({
   failed: z.string(),
   onFailure: z.object({ function: z.string().optional(), dag: z.string().optional() }),
@@ -364,7 +364,7 @@ export const PROBE = topic({
   timeoutMs: QUESTION_TIMEOUT_MS,
 });
 
-/** From a machine that is probed to each other one, to test the link between them. */
+/** From a machine that is being probed to every other machine, to test the links between them. */
 export const PING = topic({ name: 'machine.ping', request: z.null(), answer: z.boolean() });
 
 /** To a machine. Answered with the ids of the accepted invocations that it runs. */

@@ -218,7 +218,7 @@ function requestLogOf({ catalog }: RequestServices, dag: Dag, past: PastRun): st
   return catalog.takesRequests(onFailure) ? past.requestLog : undefined;
 }
 
-/** The outcomes, arguments and keys of a failed run, under the paths that its nodes have in today's DAG. */
+/** Maps the outcomes, arguments and keys of a failed run to the node paths of the current DAG. */
 function fitTo(
   { catalog }: RequestServices,
   { dag, brought }: { readonly dag: Dag; readonly brought: BroughtDefinitions | undefined },
@@ -247,7 +247,7 @@ function fitTo(
 }
 
 interface GivenRequest {
-  /** A schema would drop an entry called `__proto__`. */
+  /** The raw body, because a schema would drop an entry called `__proto__`. */
   readonly rawBody: unknown;
   readonly rerun: Rerun | undefined;
   readonly brought: BroughtDefinitions | undefined;
@@ -287,7 +287,7 @@ async function bindGivenOfDag(
   });
 }
 
-/** Binds the retry of a function as that of a DAG with one node. `arguments` are those of that node. */
+/** Binds the retry of a function as if it were a DAG with one node. `arguments` belong to that node. */
 async function bindRetryOfFunction(
   context: RequestServices,
   definition: FunctionDefinition,

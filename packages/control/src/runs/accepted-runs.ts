@@ -129,7 +129,7 @@ export class AcceptedRuns {
   readonly concerns: Concerns;
   readonly timer: DueTimer;
   readonly answers: OwnAnswers;
-  /** An entry lasts only while the caller waits: after a 202, nobody is notified of its failure. */
+  /** An entry lasts only while the caller waits, because after a 202 no caller receives the failure. */
   readonly failuresOfCalls = new Map<InvocationId, FailureOfCall>();
   /** The runs whose caller is waiting for the result, and has not been answered with 202. */
   readonly withWaitingCaller = new Set<InvocationId>();
@@ -364,7 +364,7 @@ export class AcceptedRuns {
     return this.concerns.afterMarks(id, () => this.table.send(id, { type: 'forgotten' }));
   }
 
-  /** Warns in the log of a run that has no value at the key of a limit. */
+  /** Adds a warning to a run's log if its arguments have no value at a limit's key. */
   warnOfMissingKeys(program: string, sealed: ArgumentMap, answer: InvocationAnswer): void {
     this.warnInLog(this.limits.missingKeysOf(program, sealed).map(missingKeyText), answer);
   }

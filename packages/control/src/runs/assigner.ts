@@ -49,7 +49,7 @@ export const localSchedulers = (
   capacity = INVOCATIONS_MAX,
 ): Schedulers => ({
   count: () => 1,
-  // A single server that stops leaves its queue to its next start.
+  // A single server that is stopping leaves its queued runs for its next startup.
   hasRoom: () =>
     client.unansweredInvocations < capacity && !(machines.isAlone && machines.isStopping()),
   findRunning: () => Promise.resolve(new Map()),

@@ -64,7 +64,7 @@ export interface BoundRequest extends Omit<
   readonly related?: InvocationRecord['related'];
   /** The draft that `definitions` were made from. */
   readonly draft?: InvocationRecord['draft'];
-  /** For a retry: the text of the program to whose nodes its outcomes and keys were fitted. */
+  /** For a retry: the text of the program that its outcomes and keys were fitted to. */
   readonly fittedTo?: string | undefined;
   /** The run is suspended until then, in milliseconds since 1970. */
   readonly startAtMs?: number | undefined;

@@ -98,7 +98,9 @@ export class SynchronousCalls {
     return this.#pending.has(id) && !this.#failed.has(id);
   }
 
-  /** With an identity the caller must hold its lock, which is released at the end. */
+  /**
+   * Runs a call. If `identity` is set, the caller must hold its lock, which is released when the call ends.
+   */
   async run(
     request: BoundRequest,
     arrival: Arrival,
@@ -119,7 +121,7 @@ export class SynchronousCalls {
       if (!this.#accepted.table.isBusy(id)) cluster.gateway.abandon(id);
     });
     const answer = await pending;
-    // An accepted run that continues after the call's timeout ends its masking itself.
+    // If an accepted run continues after the call's timeout, leave it to that run to end the masking.
     if (answer === undefined || segmentOf(this.#accepted.table.get(id)) === undefined)
       masking.endRun(id);
     stopListening?.();
@@ -127,7 +129,7 @@ export class SynchronousCalls {
     return succeed(submissionOf(id, answer));
   }
 
-  /** A bug on the way becomes the failure `internal`. */
+  /** Executes the call. An unexpected error becomes the failure `internal`. */
   async #execute(
     record: InvocationRecord,
     request: BoundRequest,

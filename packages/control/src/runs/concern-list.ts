@@ -4,7 +4,7 @@
 import { MARKED_CASES_MAX } from '@stormglass/runtime';
 import type { Concern } from '../protocol/accepted-records.ts';
 
-/** The `cause` of a `repeated-request` names its host, also in the records that have no `host`. */
+/** Compares `cause`, which names the host of a `repeated-request` even in old records without `host`. */
 const isSameEntry = (a: Concern, b: Concern): boolean =>
   a.type === b.type && (a.type !== 'repeated-request' || a.cause === b.cause);
 

@@ -31,7 +31,7 @@ interface Accepted {
   readonly isLeading: boolean;
 }
 
-/** The fields by which an answer changes its run's entries. */
+/** The fields of an answer that change its run's concerns. */
 export type Marked = Pick<InvocationAnswer, 'marks' | 'withdrawn' | 'repeatedRequest'>;
 
 export const isMarked = ({ marks, withdrawn, repeatedRequest }: Marked): boolean =>
@@ -208,7 +208,7 @@ export class Concerns {
   afterMarks(id: InvocationId, then: () => Promise<unknown>): Promise<unknown> {
     const unsaved = this.#unsaved.get(id);
     if (unsaved === undefined) return then();
-    // A full disk must not hold up the caller, which may be the controller's start.
+    // Do not wait, because a full disk must not block the caller, which may be the controller's startup.
     unsaved.then((isSaved) => isSaved && then()).catch(this.#deps.onBug);
     return Promise.resolve();
   }

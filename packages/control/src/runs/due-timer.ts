@@ -23,9 +23,9 @@ interface DueTimerOptions {
   readonly onBug: ControlPorts['onBug'];
   /** Whether the line takes further runs. */
   readonly hasRoom: (line: string) => boolean;
-  /** Whether the line takes none until {@link DueTimer.lookAgain} is called. */
+  /** Whether the line is on hold, and so accepts no runs until {@link DueTimer.lookAgain} is called. */
   readonly isOnHold: (line: string) => boolean;
-  /** Resolves with the run's line if that had no room for it. */
+  /** Wakes a run. Resolves with the run's line if that line had no room for it. */
   readonly wake: (id: InvocationId) => Promise<string | undefined>;
 }
 

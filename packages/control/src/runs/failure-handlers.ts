@@ -50,7 +50,7 @@ import type { RunEnd } from './step.ts';
 import { mapGiven, unrecordedToSave } from './waiting-record.ts';
 import { withRunName } from './run-names.ts';
 
-/** Fills the open ports of a handler with the values of their names. */
+/** Fills each open port of a handler with the value of the same name. */
 export type BindHandler = (
   target: InvocationTarget,
   values: Handling['values'],

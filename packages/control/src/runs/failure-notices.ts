@@ -29,8 +29,8 @@ export interface SavedNotice {
 
 export interface FailureWatchers {
   /**
-   * The ids of the enabled failure triggers that take the runs of one of these functions or DAGs.
-   * @param hasSucceeded only those that are notified of concerns
+   * The ids of the enabled failure triggers that watch any of these functions or DAGs.
+   * @param hasSucceeded returns only the triggers that are notified of concerns
    */
   readonly of: (ids: readonly string[], hasSucceeded?: boolean) => readonly string[];
   /** @param key the store key of the notice's record; absent for a run that was not accepted */

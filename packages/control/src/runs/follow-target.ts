@@ -32,7 +32,7 @@ export interface Followed extends Pick<Binding, 'target' | 'program' | 'argument
   readonly checked?: BroughtDefinitions | undefined;
 }
 
-/** `undefined` if the target is deleted, for which the scheduler refuses the run. */
+/** `undefined` if the target has been deleted, in which case the scheduler refuses the run. */
 type Outcome = Result<Followed> | undefined;
 
 interface Tries {
@@ -151,7 +151,7 @@ function definitionsOf(dag: Dag, find: Lookup): BroughtDefinitions {
 export function follow(catalog: RunCatalog, run: Run, tries: Tries): Outcome | Promise<Outcome> {
   const { request, waiting } = run.saved;
   const drafts = request?.definitions;
-  // A draft names its parts as they were called when it was sent.
+  // A draft uses the names that its parts had when it was sent.
   const isBrought = drafts !== undefined && run.program.version === 0;
   const target = isBrought ? run.saved.target : catalog.targetOf(run.program);
   const program = target && catalog.programOf(target, drafts);

@@ -55,7 +55,7 @@ export class Holds {
     return this.#table.isCurrent;
   }
 
-  /** `undefined` if this machine knows the holds. */
+  /** Resolves when this machine has received the holds; `undefined` if it already has them. */
   whenKnown(): Promise<Failure | undefined> | undefined {
     return this.isCurrent ? undefined : this.#table.whenCurrent();
   }
@@ -88,7 +88,7 @@ export class Holds {
   readonly has = (id: string): boolean =>
     this.#table.size > 0 && this.all().some((hold) => this.stops(hold, id));
 
-  /** Like {@link has}. The runs of a deleted definition count for the one that has its name now. */
+  /** Like {@link has}. Runs of a deleted definition count as runs of the definition that now has its name. */
   isOn(target: Target): boolean {
     if (this.#table.size === 0) return false;
     const definition = this.definitionOf(target);
@@ -126,7 +126,7 @@ export class Holds {
     return saved.ok ? succeed(hold) : saved;
   }
 
-  /** Can be repeated. It fails only for a name that has neither a hold nor a definition. */
+  /** Removes a hold. Idempotent; fails only for a name that has neither a hold nor a definition. */
   async remove(scope: HoldScope): Promise<Result<undefined>> {
     if (this.#entriesOf(scope).length > 0)
       return this.#table.change(() =>

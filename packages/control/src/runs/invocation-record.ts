@@ -54,7 +54,7 @@ export interface InvocationRecord {
   readonly retry?: RunRecord['retry'];
   readonly heldBy?: RunRecord['heldBy'];
   readonly isOnHold?: RunRecord['isOnHold'];
-  /** The attempts before its last checkpoint, without the first of each segment. */
+  /** The restarts before the last checkpoint: all attempts except the first of each segment. */
   readonly restarts?: number | undefined;
   readonly times?: AcceptedInvocation['times'];
   readonly wasAwaited?: RunRecord['wasAwaited'];
@@ -179,7 +179,7 @@ export function outputOf({ failure, results, hasOtherSinks = false }: Invocation
   return { outputField: 'results', output };
 }
 
-/** The field `results` beside a `result` that is the only one of several sinks; otherwise nothing. */
+/** Adds the field `results` beside `result` if only one of several sinks succeeded. */
 export const resultsBeside = ({ onlySink, output }: Output): readonly string[] =>
   onlySink === undefined ? [] : [`,"results":{"${onlySink}":`, ...output, '}'];
 

@@ -86,7 +86,9 @@ export type OnRefused = (
 ) => void;
 
 interface ServiceDependencies extends AcceptedRunsDependencies {
-  /** Set where every machine has this service: ordinals and the ids of synchronous runs name the machine. */
+  /**
+   * Set if every machine has this service. Ordinals and the ids of synchronous runs then include the machine.
+   */
   readonly machine?: MachineId | undefined;
   /** The refusal of a call above the rate of an SLA that is missed. Only `main` has SLAs. */
   readonly refusalBySla?: RefusalOf | undefined;

@@ -77,7 +77,7 @@ export class KeptPrograms {
   readonly #cluster: ControlCluster;
   readonly #codec: Codec<BroughtDefinitions>;
   readonly #keysInMemory: () => ReadonlySet<string | undefined>;
-  /** The copies that new runs get, by the versions in them, until the next sweep. */
+  /** The copies that new runs get until the next sweep, keyed by the versions that they contain. */
   readonly #current = new Map<string, Copy>();
   /** By key, least recently used first. */
   readonly #loaded = new Map<string, BroughtDefinitions>();

@@ -25,7 +25,7 @@ function keyAt(path: string, kind: DefinitionKind, args: ArgumentMap): LimitKey 
   if ('ref' in found) return shortened(found.ref);
   const { value } = found;
   if (value === undefined || value === null) return undefined;
-  // 7 from a body and "7" from a query are the same customer.
+  // Compare as strings, because 7 from a body and "7" from a query are the same customer.
   return shortened(typeof value === 'string' ? value : canonicalJson(value));
 }
 

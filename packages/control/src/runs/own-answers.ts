@@ -17,7 +17,7 @@ export class OwnAnswers {
     this.#cluster = cluster;
   }
 
-  /** Call also for a run of an earlier controller. */
+  /** Call for every accepted run, including the runs of an earlier controller. */
   onAccepted(id: InvocationId): void {
     if (isNoteId(id) && this.#cluster.machines.isAlone) this.#ofNotes.set(id, 'used');
   }

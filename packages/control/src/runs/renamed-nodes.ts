@@ -38,7 +38,7 @@ export interface NodeTree<Shape extends Nodes = Nodes> {
 }
 
 export interface RetryTarget extends NodeTree {
-  /** Today's name of a function or a DAG that may have been renamed. */
+  /** The current name of a function or DAG that may have been renamed. */
   readonly nameOf: (kind: 'function' | 'dag', name: string) => string;
 }
 

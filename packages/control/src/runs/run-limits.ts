@@ -250,7 +250,7 @@ export class RunLimits {
     const target = run.state.status === 'held' ? this.#targetOf(run) : undefined;
     if (target === undefined || !this.isHeld(run)) return undefined;
     const claim = this.#claimOf(target, run);
-    // Without a blocking limit the suspended runs are still being counted.
+    // If no limit blocks the run, it is held because the suspended runs are still being counted.
     const kept = target.counts.limits.findIndex(({ whileSuspended }) => whileSuspended);
     const limit = target.counts.blockingLimitsOf(claim)[0]?.index ?? Math.max(0, kept);
     return { limit, key: claim.keys[limit] };

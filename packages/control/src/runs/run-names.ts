@@ -1,5 +1,5 @@
 /**
- * Gives a run the name that the `runName` of its function or DAG reads from its arguments.
+ * Derives a run's name from its arguments, using the `runName` path of its function or DAG.
  */
 import { type InvocationId, RUN_NAME_LENGTH_MAX, runNameOf } from '@stormglass/core';
 import type { ArgumentMap, BroughtDefinitions } from '@stormglass/runtime';
@@ -63,7 +63,7 @@ export function withRunName<T extends Request>(catalog: Catalog, request: T): T 
   return { ...request, warnings: [...warnings, warning] };
 }
 
-/** The name, as it is saved, that newer versions give a run with these saved arguments. */
+/** The name, in stored form, that the newer versions give a run with these sealed arguments. */
 export function nameUnder(
   catalog: Catalog,
   target: InvocationTarget,

@@ -133,7 +133,7 @@ export class RunSideRecords<T> {
     }
   }
 
-  /** The runs that have a record. Later calls change the same set. */
+  /** The runs that have a record. Later calls update the same set in place. */
   ids(): Promise<ReadonlySet<InvocationId>> {
     return this.#readLock(async () => {
       try {

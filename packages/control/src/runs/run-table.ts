@@ -88,7 +88,7 @@ export class RunTable {
     }
   }
 
-  /** Puts in a run that an earlier controller has left in the store. */
+  /** Adds a run that an earlier controller left in the store. */
   restore(run: Run): void {
     this.#entryOf(run.saved.id).run = run;
     this.#deps.onStep(undefined, run, []);

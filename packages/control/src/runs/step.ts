@@ -78,7 +78,7 @@ export interface Binding {
   readonly arguments?: ArgumentMap | undefined;
   /** The pin has earlier versions, since the arguments do not fit the newest. */
   readonly isEarlier?: boolean | undefined;
-  /** The name that a run without one gets with its pin. */
+  /** The name that an unnamed run gets when it is pinned. */
   readonly name?: string | undefined;
 }
 
@@ -95,9 +95,9 @@ export type RunEvent =
       readonly type: 'accepted';
       readonly entries: readonly StoreEntry[];
       readonly pin?: Pin;
-      /** It is a handler, which was saved with the failure of its run. */
+      /** The run is a handler, and was already saved together with the failure that it handles. */
       readonly isSaved?: boolean;
-      /** It has failed before it could be queued, and this run of `onFailure` is saved with it. */
+      /** The run failed before it could be queued, and this `onFailure` run is saved with it. */
       readonly handler?: Run | undefined;
     }
   | { readonly type: 'dispatched'; readonly machine: MachinePeer; readonly binding?: Binding }
@@ -664,7 +664,7 @@ function conclude(
     ],
   };
   const ends = last.failure && !handler ? unusedValuesOf(run, now) : undefined;
-  // A full disk must not change the result. A failure waits for the store only if something could be lost.
+  // A full disk must not change the result. Retry the save only if something would otherwise be lost.
   const ifRefused = (handler ?? ends ?? notification ?? leftValues) ? saveLater : ended;
   return {
     ...ended,
@@ -756,7 +756,8 @@ function passCheckpoint(
     identity: acceptedIdentity(segmentIdOf(saved.id, segment)),
     sessionToken: answer.sessionToken,
     isTokenBinding: true,
-    // The caller has its 202, so the result is not a response.
+    // The caller already got its 202, so the result is no longer an HTTP response and these rules do not
+    // apply.
     on5xx: undefined,
     on4xx: undefined,
     warnings: undefined,

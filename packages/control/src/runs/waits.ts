@@ -50,8 +50,8 @@ export const hasWaitAt = ({ dags }: Pick<BroughtDefinitions, 'dags'>, path: stri
   isPathIn(dags, path, isWaitPath) || isPathIn(dags, path, isRoundlessPath);
 
 /**
- * The rule for a value that arrives early; `undefined` if the path is not a loop's wait without a round.
- * Declared answers are refused, because a duplicate yes must not approve the next round.
+ * The rule for a value that arrives early at a path that names no round; `undefined` for other paths. A wait
+ * with a declared answer refuses such a value, because a duplicate yes must not approve the next round.
  */
 function earlyRuleOf(dags: readonly Dag[], path: string): EarlyRule | undefined {
   if (!isPathIn(dags, path, isRoundlessPath)) return undefined;
@@ -137,7 +137,7 @@ export class Waits {
       : resumed;
   }
 
-  /** The first answer that `ask` has for the run or for one of the retries that have followed it. */
+  /** The first result of `ask` that is not `undefined`, trying the run and then each of its retries. */
   async #inFamily<T>(
     id: InvocationId,
     ask: (id: InvocationId) => Promise<T | undefined>,

@@ -4,7 +4,7 @@
  */
 import type { CallTimes } from '../protocol/scaling-topics.ts';
 
-/** Buckets for each doubling: a percentile is off by less than 2.2 %. */
+/** The number of buckets per doubling of latency. A percentile is then off by less than 2.2 %. */
 const RESOLUTION = 32;
 
 const SUMS = [

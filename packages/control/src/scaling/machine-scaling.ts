@@ -74,7 +74,7 @@ export class MachineScaling {
   #last: { readonly verdict: Verdict; readonly atMs: number } | undefined;
   #reported: { readonly atMs: number; readonly cpuMs: number };
 
-  /** Measures, and answers the controller, from now on. */
+  /** Starts measuring calls and answering the controller. */
   constructor(deps: Dependencies) {
     const { client, machines } = deps.cluster;
     this.#deps = deps;
@@ -133,7 +133,8 @@ export class MachineScaling {
     if (this.#limits.size === 0 || this.verdict() === undefined) return undefined;
     const name = pathOfTarget(target);
     const nowMs = this.clock.nowMs();
-    // An objective that has changed since the verdict has not been missed yet.
+    // Ignore a limit whose objective has changed since the verdict, because the new objective has not been
+    // missed.
     const limits = [name, CLUSTER].flatMap((of) => {
       const limit = this.#limits.get(of);
       const holds = limit && (of === CLUSTER || areEqualObjectives(limit.objective, objective));

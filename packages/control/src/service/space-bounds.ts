@@ -1,5 +1,5 @@
 /**
- * The server's limits for each space but `main`. The runtime enforces its own, `SPACE_LIMITS`.
+ * The server's limits for every space except `main`. The runtime enforces its own limits, `SPACE_LIMITS`.
  */
 import { type Failure, MAIN_SPACE, type SpaceId } from '@stormglass/core';
 

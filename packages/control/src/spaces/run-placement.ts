@@ -1,5 +1,5 @@
 /**
- * Where the runs of a space take place: on any machine, or on the controller's alone.
+ * Decides where the runs of a space execute: on any machine, or only on the controller.
  */
 import type { Usage } from '@stormglass/contract';
 import { type InvocationId, type MachineId, SPACE_LIMITS } from '@stormglass/core';

@@ -19,7 +19,7 @@ export class SpaceEraser {
   readonly #signal: AbortSignal;
   readonly #inTurn = fewAtATime(ERASED_AT_ONCE_MAX);
 
-  /** @param signal leaves the remaining spaces to the next controller */
+  /** @param signal stops the eraser, which leaves the remaining spaces to the next controller */
   constructor(ports: ControlPorts, signal: AbortSignal) {
     this.#ports = ports;
     this.#signal = signal;

@@ -115,7 +115,7 @@ export const spaceRecord = z.object({
 
 export const eraRecord = z.object({
   name: z.string(),
-  /** The number of the server's start in which the era began. */
+  /** The sequence number of the server startup in which the era began. */
   start: z.number(),
   /** Milliseconds since 1970. */
   sinceMs: z.number(),

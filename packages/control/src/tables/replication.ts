@@ -55,7 +55,7 @@ export class Replication {
     });
   }
 
-  /** Call this synchronously with loading the store's records into the table. */
+  /** Call in the same event-loop turn in which the table applies the store's records. */
   lead(signal: AbortSignal): void {
     const holder = must(this.#machines.view().holders.get(CONTROLLER), 'this is the controller');
     this.#version = { term: holder.term, count: 0 };

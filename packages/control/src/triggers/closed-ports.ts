@@ -55,7 +55,10 @@ export const nameOfPort = ({ node, name }: Pick<Port, 'node' | 'name'>): string 
 export const isOfEndpoint = ({ name }: Port, path: string): boolean =>
   name === 'request' || path.includes(`{${name}}`) || path.includes(`{${name}+}`);
 
-/** Whether a caller's value would replace that of a closed port inside the sub-DAG that needs it. */
+/**
+ * Whether a sub-DAG needs this value for one node, while it would also override a closed port of another
+ * node.
+ */
 export const isAmbiguous = ({ isClosed, planned, name }: Port): boolean =>
   isClosed === true && needOf(planned, name).lacksValue;
 

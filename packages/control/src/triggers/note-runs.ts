@@ -58,7 +58,7 @@ interface Change {
   readonly sinceMs: number;
 }
 
-/** The run that a note asks for, or why it can only fail. */
+/** The run that a note requests, or the reason why it must fail. */
 interface Plan {
   readonly origin: Pick<BoundRequest, 'target' | 'consistency' | 'trigger' | 'note'>;
   readonly bound: Result<BoundRequest>;

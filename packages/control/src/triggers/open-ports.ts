@@ -30,7 +30,7 @@ export interface Port {
   readonly planned: PlannedNode;
   readonly name: string;
   readonly required: boolean;
-  /** The function whose event the port is: a Lambda handler, or one behind an adapter. */
+  /** Set if the port receives a function's event: for a Lambda handler, or a function behind an adapter. */
   readonly eventOf: FunctionDefinition | undefined;
   /** The trigger's own value, which wins over the caller's. */
   readonly fixed: Argument | undefined;

@@ -176,7 +176,7 @@ export class Schedules implements ScheduleHooks {
     if (schedule === undefined || !enabled) return undefined;
     if (this.#plans.has(trigger)) return this.#plans.get(trigger);
     const times = dueTimesOf(schedule);
-    // It was checked when it was saved, but this machine may know other time zones.
+    // The schedule was valid when it was saved, but this machine may know different time zones.
     if (!times.ok) this.#ports.onBug(new Error(`${trigger.name}: ${times.failure.detail}`));
     const plan = times.ok
       ? { trigger, times: times.value, nextMs: this.#nextOf(trigger, times.value) }
@@ -380,7 +380,8 @@ export class Schedules implements ScheduleHooks {
       options,
     );
     if (!submitted.ok) {
-      // A full queue soon has room again, but suspended runs may fill their space for a year.
+      // Retry if the queue is full, because it soon has room. Fail if suspended runs fill the space, which
+      // can last a year.
       if (submitted.failure.limit !== 'suspended') return;
       await this.#pass(plan, dueMs, { progress });
       this.#recordFailure(trigger, submitted.failure);

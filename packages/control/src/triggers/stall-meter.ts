@@ -17,7 +17,7 @@ const canRead = async (store: Pick<Store, 'load'>): Promise<boolean> =>
 const areAllTrue = async (answers: readonly Promise<boolean | undefined>[]): Promise<boolean> =>
   (await Promise.all(answers)).every((answer) => answer === true);
 
-/** Asks without a timeout, since the wait for an answer is the stall that is measured. */
+/** Calls without a timeout, because the time spent waiting is the stall being measured. */
 const askOthers = (
   { view, self, calls }: Machines,
   question: typeof PROBE,

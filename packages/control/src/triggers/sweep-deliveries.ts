@@ -15,7 +15,7 @@ interface SweepDependencies {
   readonly onBug: (error: unknown) => void;
 }
 
-/** Well below the hour for which storage keeps expired records after a downtime. */
+/** Well below one hour, which is how long storage keeps expired records after downtime. */
 const SWEEP_MS = 20 * 60_000;
 
 /**

@@ -30,7 +30,7 @@ export interface SpaceContext extends Lookup {
 
 const PORTS_NAMED_MAX = 20;
 
-/** Parameters with these names are most likely those of another platform's signature. */
+/** Parameter names that most likely come from another platform's handler signature. */
 const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback', 'params']);
 
 /** Says which forms exist, if the target needs a port that no caller is likely to fill. */
