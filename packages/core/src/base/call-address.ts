@@ -9,9 +9,9 @@ export interface CallPlace {
   readonly executor: ExecutorId;
   readonly invocation: InvocationId;
   readonly attempt: number;
-  /** The call's path, which for a node of the run's own DAG is its id. */
+  /** The call's path. For a node of the run's own DAG, this is the node's id. */
   readonly node: NodeId;
-  /** The name of its `CallId`, if that is not the path. */
+  /** The `name` of the call's `CallId`, if it differs from the path. */
   readonly name?: string | undefined;
 }
 

@@ -1,37 +1,38 @@
 /**
- * Names one call within an attempt. A node may make many: one for each item, round, retry and nested node.
+ * Identifies one call within an attempt. A node can make many calls: one for each item, round, retry and
+ * nested node.
  */
 import type { NodeId } from './ids.ts';
 
 export interface CallId {
-  /** The node of the run's own DAG that makes the call. The scheduler knows only these. */
+  /** The top-level node that makes the call. The scheduler only knows about top-level nodes. */
   readonly node: NodeId;
   /** The call's name in events and errors, such as `ship/label` or `reserve[3]`. Its retries share it. */
   readonly path: string;
-  /** Counts from 0 in each attempt. */
+  /** The retry number, counted from 0 in each attempt. */
   readonly retry: number;
   /** The path with `~n` after each part that is in its nth retry. Unique in the attempt. */
   readonly name: string;
-  /** The innermost item of a list that the call is, or lies in. */
+  /** The innermost list item that this call belongs to. It may be the call itself. */
   readonly item?: ListItem | undefined;
-  /** The path of the outermost call that has a `retry`, if it is such a call or lies in one. */
+  /** The path of the outermost call with a `retry` setting, among this call and those that enclose it. */
   readonly retriedIn?: string | undefined;
 }
 
 export interface ListItem {
   readonly list: ListOfItems;
   readonly index: number;
-  /** Its value at the list's `eachKey`. */
+  /** The item's value at the list's `eachKey`. */
   readonly name: string | undefined;
 }
 
-/** A list as one executor knows it in one attempt. */
+/** One executor's view of a list during one attempt. */
 export interface ListOfItems {
   readonly id: CallId;
   readonly eachKey: string | undefined;
-  /** The digests of all its items. Most lists are never asked for them. */
+  /** Computes the digests of all items. It is lazy because most lists never need them. */
   readonly digests: () => string;
-  /** The run's gateway has them. */
+  /** Whether the digests have been sent to the run's gateway. */
   isTold: boolean;
 }
 
@@ -45,8 +46,8 @@ export const callIdOf = (node: NodeId): CallId => ({
 });
 
 /**
- * @param part such as `/label` or `[3]`
- * @param item if the call is an item itself
+ * @param part the path suffix, such as `/label` or `[3]`
+ * @param item pass this if the nested call is itself a list item
  */
 export const nestedCallId = (outer: CallId, part: string, item = outer.item): CallId => ({
   node: outer.node,
@@ -76,13 +77,16 @@ export function topNodeOf(path: string): NodeId {
 export const isNestedPath = (path: string): boolean => topNodeOf(path) !== path;
 
 /**
- * The paths above this one, the nearest first. Not each is a call: `take/price[0]` is the first call of
- * `price` that `take` invokes, and nothing runs as `take/price`.
+ * The prefixes of a path, longest first. Not every prefix is a call: `take/price[0]` is the first call of
+ * `price` that `take` invokes, but nothing runs as `take/price`.
  */
 export const outerPathsOf = (path: string): string[] =>
   Array.from(path.matchAll(/[/[]/gu), ({ index }) => path.slice(0, index)).toReversed();
 
-/** `cloud.invocation.key` is the id of the family's first run, a hyphen, and this hash. */
+/**
+ * Matches the hash that ends `cloud.invocation.key`. The key is the id of the original run (before any
+ * retry), a hyphen, and this hash.
+ */
 const CALL_KEY_END = /^[\da-v]{24}/u;
 
 /** An idempotency key without the `cloud.invocation.key` that it may contain. */

@@ -1,11 +1,13 @@
 /**
- * The members of `cloud`, the API of functions, with one row for each. The bridge, the executor, the Lab
- * and the editor derive their names and types from the rows, and a test holds docs/reference/cloud.md to
- * them. docs/internals/recipes.md has the recipe for a new method.
+ * A table of the members of `cloud`, the API that functions call. The bridge, the executor, the Lab and the
+ * editor derive their names and types from it, and a test checks docs/reference/cloud.md against it.
+ * docs/internals/recipes.md explains how to add a method.
  */
 
 export interface CloudMember {
-  /** As TypeScript prints it after the name: a method's overloads, one a line, or `: ` and a type. */
+  /**
+   * The type as TypeScript prints it after the name: a method's overloads, one per line, or `: ` and a type.
+   */
   readonly type: string;
   readonly description: string;
   /** Code from the member's example in docs/reference/cloud.md, which a test runs. */
@@ -15,13 +17,20 @@ export interface CloudMember {
 }
 
 interface RequestTraits {
-  /** Whether others can see it before the commit, so that an attempt that restarts does it twice. */
+  /**
+   * Whether the request is visible to others before the commit, so a restarted attempt repeats its effect.
+   */
   readonly hasEffect: boolean;
-  /** Whether another call takes part, so that the answer may have to wait for that call's steps. */
+  /**
+   * Whether the request exchanges a message with another call, so its response may have to wait for that
+   * call.
+   */
   readonly isMail: boolean;
-  /** The request's word in a schedule of the Lab. Lab files and links contain it, so it never changes. */
+  /**
+   * The keyword for this request in a Lab schedule. Lab files and links contain it, so it must never change.
+   */
   readonly step: string;
-  /** The step in a sentence, between the node and the keys. */
+  /** The verb that describes the step in a sentence. It goes between the node's name and the keys. */
   readonly verb: string;
 }
 
@@ -237,16 +246,16 @@ export const latticeMembers = {
   },
 } as const satisfies Record<string, CloudMember>;
 
-/** All that asks the executor: the methods of `cloud`, and the global `fetch`. */
+/** Everything that can send a request to the executor: the methods of `cloud`, and the global `fetch`. */
 const requestingMembers = {
   ...cloudMembers,
-  // The scheduler passes each request on, and so needs no question beforehand about those with an effect.
+  // Every `fetch` passes through the scheduler anyway, so the executor need not ask it before an effect.
   fetch: { request: { hasEffect: false, isMail: false, step: 'fetch', verb: 'sends a request' } },
 } as const;
 
 type RequestingMembers = typeof requestingMembers;
 
-/** The names of the methods whose `request` has these traits. By default, of all that make a request. */
+/** The names of the methods whose `request` has these traits. By default, all methods that make a request. */
 export type CloudRequestType<Traits = RequestTraits> = {
   [Name in keyof RequestingMembers]: RequestingMembers[Name] extends { readonly request: Traits }
     ? Name

@@ -3,7 +3,7 @@
  * a trait and never compares level names. The levels are not totally ordered by strength.
  */
 
-/** The levels at which storage never refuses a commit for what its run has read. */
+/** The levels at which storage never refuses a commit because of what the run has read. */
 export const consistencyLevels = [
   'lww',
   'repeatable-read',
@@ -20,11 +20,14 @@ export type ConsistencyLevel = (typeof allLevels)[number];
 interface LevelTraits {
   /** The session records the version of each key that it reads. */
   readonly recordsReads: boolean;
-  /** Writes name the versions they replace, so concurrent ones stay as siblings. Tokens bind reads. */
+  /**
+   * Writes record which versions they replace, so concurrent writes are kept as siblings. Reads must respect
+   * the caller's session token.
+   */
   readonly isCausal: boolean;
   /** Causality is tracked within each key: a read only determines what a later put replaces. */
   readonly ordersPerKeyOnly: boolean;
-  /** Writes depend on all that the session has seen, and reads come from the cache's causal cut. */
+  /** A write depends on everything that the session has seen, and reads come from the cache's causal cut. */
   readonly ordersAcrossKeys: boolean;
   /** Later reads, at any cache, must cover the dependencies of the versions read so far. */
   readonly bindsLaterReads: boolean;
@@ -118,7 +121,7 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
   },
 };
 
-// Shorthands for the two traits that are asked for most often.
+// Shorthands for the two most frequently used traits.
 export const isCausal = (level: ConsistencyLevel): boolean => levelTraits[level].isCausal;
 export const ordersAcrossKeys = (level: ConsistencyLevel): boolean =>
   levelTraits[level].ordersAcrossKeys;

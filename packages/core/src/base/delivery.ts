@@ -1,6 +1,7 @@
 /**
- * The answer to "may the service have acted on this request?". Only the sender sees each hop of a request,
- * so it states this, and everybody else reads it (docs/reference/effects.md#every-request-is-accounted-for).
+ * Classifies whether a service may have acted on an outbound request. Only the sender sees every hop of a
+ * request, so the sender records this and all other code reads it
+ * (docs/reference/effects.md#every-request-is-accounted-for).
  */
 
 /**
@@ -26,11 +27,13 @@ const NOT_ALLOWED = new Set(['host-not-allowed', 'secret-not-allowed', 'secret-n
 interface RequestEnd {
   readonly delivery?: Delivery | undefined;
   readonly status?: number | undefined;
-  /** The code of its error. */
+  /** The error code, if the request failed. */
   readonly code?: string | undefined;
 }
 
-/** Mocks, and records up to 1.2.0, state no delivery. Theirs follows from the last hop. */
+/**
+ * Mocks, and records written up to 1.2.0, have no `delivery` field. For them it is derived from the last hop.
+ */
 export function deliveryOf({ delivery, status, code = '' }: RequestEnd): Delivery {
   if (delivery !== undefined) return delivery;
   if (status !== undefined) return deliveryOfStatus(status);
@@ -44,6 +47,6 @@ export function countDeliveries(all: readonly Delivery[]): Record<Delivery, numb
   return counts;
 }
 
-/** The warning about a POST that a 301 or a 302 has turned into a GET of this URL. */
+/** The warning for a POST that a 301 or 302 redirect turned into a GET of this URL. */
 export const becameGetText = (status: number, url: string): string =>
   `A ${status} turned the POST into a GET of ${url}, without its body. Check that the service acted on the POST.`;

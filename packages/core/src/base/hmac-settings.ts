@@ -1,5 +1,5 @@
 /**
- * Reads the options of `cloud.hmac`, and a secret's value as the key that they describe.
+ * Parses the options of `cloud.hmac`, and checks that the secret's value is a key in the given encoding.
  */
 import { replacePlaceholders } from './placeholder.ts';
 
@@ -11,11 +11,11 @@ const CHOICES = {
 type Choices = typeof CHOICES;
 
 type HmacSettings = { readonly [Name in keyof Choices]: Choices[Name][number] } & {
-  /** In `keyEncoding`. */
+  /** The key, encoded as `keyEncoding` says. */
   readonly key: string;
 };
 
-/** Standard Webhooks writes this before the base64 of a key. */
+/** The Standard Webhooks format puts this prefix before a base64 key. */
 const WEBHOOK_PREFIX = /^whsec_/u;
 
 /** The first choice is the default. Web Crypto spells `sha256` as `SHA-256`. */
@@ -28,8 +28,8 @@ const usageOf = (name: keyof Choices): string =>
   `cloud.hmac: ${name} is one of ${CHOICES[name].join(', ')}.`;
 
 /**
- * The settings, or the message of the error.
- * @param optionsText JSON
+ * Returns the settings, or an error message.
+ * @param optionsText the options as JSON
  */
 export function hmacSettings(
   name: string,
@@ -50,7 +50,7 @@ export function hmacSettings(
   if (keyEncoding === undefined) return usageOf('keyEncoding');
   if (encoding === undefined) return usageOf('encoding');
   if (keyEncoding === 'utf8') return { algorithm, keyEncoding, encoding, key: value };
-  // Node would pass over the signs that do not fit, and sign with another key.
+  // Validate the key, because Node would skip invalid characters and silently sign with a different key.
   const key = value.replace(WEBHOOK_PREFIX, '').replaceAll(/\s/gu, '');
   const form = keyEncoding === 'hex' ? /^(?:[\da-f]{2})+$/iu : /^[\w+/-]{2,}={0,2}$/u;
   return form.test(key)
@@ -58,13 +58,12 @@ export function hmacSettings(
     : `cloud.hmac: the value of the secret ${name} is not ${keyEncoding}.`;
 }
 
-/** No escaping of JSON, URLs or forms changes such a value. */
+/** Matches values that JSON, URL and form escaping all leave unchanged. */
 const ALWAYS_PLAIN = /^[\w.-]+$/u;
 
 /**
- * The data of `cloud.hmac` with the values of the secrets whose placeholders it has, or the message of the
- * error.
- * @param valueOf `undefined` for a string that only has the form of a placeholder
+ * Replaces secret placeholders in the data of `cloud.hmac` with their values, or returns an error message.
+ * @param valueOf returns `undefined` for a string that merely looks like a placeholder
  */
 export function hmacData(
   given: string,

@@ -1,4 +1,6 @@
-/** The headers in which services take an idempotency key, for the gateway and for the studio. */
+/**
+ * Recognizes the HTTP headers that carry an idempotency key. The gateway and the studio both use this.
+ */
 
 /** Services spell it `Idempotency-Key`, `X-Idempotency-Key` or `Idempotence-Key`, and PayPal has its own. */
 const IDEMPOTENCY_HEADER = /idempoten(?:cy|ce)[-_]?(?:key|token)$|^paypal-request-id$/iu;

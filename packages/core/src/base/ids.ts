@@ -13,11 +13,13 @@ export type FunctionName = string;
 export type DagName = string;
 /** A node of one DAG; unique inside that DAG, same alphabet as {@link FunctionName}. */
 export type NodeId = string;
-/** One call of a DAG or of a function, over all its attempts. */
+/** Identifies one run of a DAG or a function. All attempts of the run share it. */
 export type InvocationId = string;
 /** One attempt of an invocation, `<invocation>#<attempt>`: see {@link attemptIdOf}. */
 export type AttemptId = string;
-/** A worker process slot, for example `w2`; it survives a crash, its incarnation does not. */
+/**
+ * A worker process slot, for example `w2`. After a crash the id stays the same, but the incarnation changes.
+ */
 export type WorkerId = string;
 /** Each worker has one cache, which shares its id. */
 export type CacheId = WorkerId;
@@ -35,7 +37,7 @@ export type WriterId = string;
 export const writerInEra = (writer: WriterId, era: string | undefined): WriterId =>
   era === undefined ? writer : `${writer}~${era}`;
 
-/** The id that a writer slot has in every era. */
+/** Removes the era from a writer id, leaving the part that is the same in every era. */
 export const withoutEra = (writer: WriterId): WriterId => writer.replace(/~[\da-z]+/u, '');
 
 /** JSON text of a user's value; bytes inside it are `{"$bytes": base64}`. Opaque to every role. */
@@ -43,7 +45,7 @@ export type EncodedValue = string;
 
 export const KEY_LENGTH_MAX = 1024;
 
-/** The keys in one page of `GET /keys` and of `cloud.list`. */
+/** The default number of keys in a page of `GET /keys` or `cloud.list`. */
 export const KEY_PAGE_SIZE_DEFAULT = 100;
 export const KEY_PAGE_SIZE_MAX = 1_000;
 
@@ -52,13 +54,13 @@ export const isKey = (text: string): boolean =>
 export const NAME_PATTERN = /^[A-Za-z_][A-Za-z0-9_-]{0,63}$/u;
 
 /**
- * The id under which the roles know a segment of a run, since they take no id twice. The first segment has
- * the run's own.
+ * The invocation id of one segment of a run. Each segment needs its own, because the runtime never accepts an
+ * id twice. The first segment uses the run's id.
  */
 export const segmentIdOf = (run: InvocationId, segment: number): InvocationId =>
   segment === 1 ? run : `${run}~${segment}`;
 
-/** The run and the number, from 1, of a {@link segmentIdOf}. */
+/** The inverse of {@link segmentIdOf}: returns the run id and the segment number, counted from 1. */
 export function segmentOfId(id: InvocationId): { run: InvocationId; segment: number } {
   const mark = id.indexOf('~');
   return mark === -1
@@ -81,7 +83,7 @@ export const commitIdOf = (commit: {
 export const invocationOf = (attempt: AttemptId): InvocationId =>
   attempt.slice(0, attempt.lastIndexOf('#'));
 
-/** Stands in for the run in the commit of a write through the API. */
+/** The id that replaces the run id in the commit of a direct write through the API. */
 export const writeIdOf = (gateway: string, count: number): InvocationId => `${gateway}.put${count}`;
 
 export const isWriteId = (id: InvocationId): boolean => /\.put\d+$/u.test(id);

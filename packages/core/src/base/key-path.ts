@@ -1,13 +1,13 @@
 /**
- * The path from which a call's `cloud.invocation.key` is made. It is the call's own, unless a list names its
- * items or a retry has renamed a node.
+ * Computes the path from which a call's `cloud.invocation.key` is derived. This is the call's own path,
+ * unless a list names its items with `eachKey` or a node was renamed before a retry.
  */
 import type { CallId } from './call-id.ts';
 
-/** From a node's path to another, both without indexes, such as `ship/label`. */
+/** Maps one node path to another. Both are without indexes, such as `ship/label`. */
 export type NodeMoves = ReadonlyMap<string, string>;
 
-/** The text behind the id in one part of a path: an index, or the state of a call in a checkpoint. */
+/** Matches what follows the id in one part of a path: an index, or the state of a call in a checkpoint. */
 const SUFFIX = /[[:].*$/u;
 
 /** The node that a call belongs to: `ship/label` for `ship[2]/label`. */
@@ -17,7 +17,10 @@ export const nodePathOf = (path: string): string =>
     .map((part) => part.replace(SUFFIX, ''))
     .join('/');
 
-/** The path after the innermost of its nodes that has moved. Indexes keep their depth, from the inside. */
+/**
+ * Applies the longest matching entry of `moves` to a path. Each index stays at the same distance from the
+ * innermost moved node.
+ */
 export function movedPath(path: string, moves: NodeMoves): string {
   if (moves.size === 0) return path;
   const parts = path.split('/');
@@ -42,8 +45,9 @@ function namedPathOf({ path, item }: CallId): string {
 }
 
 /**
- * A run that is retried after an upgrade must get the keys that it had, so this may never change.
- * @param keyNames from each renamed node to the path that it first had
+ * This computation must never change: a run that is retried after an upgrade must get the same keys as
+ * before.
+ * @param keyNames maps each renamed node to its original path
  */
 export const keyPathOf = (call: CallId, keyNames: NodeMoves | undefined): string =>
   keyNames === undefined ? namedPathOf(call) : movedPath(namedPathOf(call), keyNames);

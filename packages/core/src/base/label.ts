@@ -10,7 +10,7 @@ const NO_LABELS: Labels = [];
 export const hasAllLabels = (labels: Labels, needs: Labels): boolean =>
   needs.every((label) => labels.includes(label));
 
-/** Every machine that can run Python has this label. No answer shows it, and no user can write it. */
+/** Every machine that can run Python has this label. The API never shows it, and users cannot set it. */
 export const PYTHON_LABEL = '$python';
 
 /** A machine's labels as placement sees them. */

@@ -1,5 +1,5 @@
 /**
- * Limits how much asynchronous work runs side by side, in all or for each key. First come, first served.
+ * A FIFO semaphore that limits how many asynchronous tasks run concurrently, overall or per key.
  */
 
 /** The part of an `AbortSignal` that a wait needs. */
@@ -11,9 +11,9 @@ interface Abortable {
 }
 
 interface EntryOptions {
-  /** Takes all places of the key, as the writer of a readers-writer lock does. */
+  /** Takes all of the key's slots, like the writer of a readers-writer lock. */
   readonly isExclusive?: boolean;
-  /** Ends the wait, which then rejects with the signal's reason and holds no place. */
+  /** Aborts the wait. The promise then rejects with the signal's reason, and no slot is taken. */
   readonly signal?: Abortable;
 }
 
@@ -23,17 +23,17 @@ interface Waiter {
 }
 
 interface Line {
-  /** `Infinity` while an exclusive user has the places. */
+  /** The number of slots in use. `Infinity` while they are held exclusively. */
   taken: number;
   readonly waiting: Waiter[];
 }
 
 export class Limiter {
   readonly #places: number;
-  /** Only the keys that somebody holds or waits for. */
+  /** Contains only the keys that are currently held or waited for. */
   readonly #lines = new Map<string | undefined, Line>();
 
-  /** @param places of each key */
+  /** @param places the number of slots per key */
   constructor(places: number) {
     this.#places = places;
   }
@@ -43,8 +43,8 @@ export class Limiter {
   }
 
   /**
-   * Runs the task when it has a place, and never before this call has returned. A failed task rejects only
-   * its own promise. A task that waits for a later one of the same key may never end.
+   * Runs the task once a slot is free, and never synchronously. A failed task rejects only its own promise. A
+   * task that awaits a later task of the same key can deadlock.
    */
   run<Value>(task: () => Value | PromiseLike<Value>, key?: string): Promise<Value> {
     const done = Promise.resolve(this.enter(key)).then(() => task());
@@ -53,7 +53,7 @@ export class Limiter {
     return done;
   }
 
-  /** Takes a place until {@link leave}. Returns the wait for it, or `undefined` if one was free. */
+  /** Takes a slot until {@link leave}. Returns a promise to wait for, or `undefined` if a slot was free. */
   enter(
     key?: string,
     { isExclusive = false, signal }: EntryOptions = {},

@@ -1,17 +1,18 @@
 /**
- * The Python column of `cloudMembers`, from which the editor's completions and the type stubs are made.
- * It is a table of its own, so that pages without Python do not load it.
- * A test holds stormglass/cloud.py to it.
+ * The Python equivalents of `cloudMembers`, from which the editor's completions and the type stubs are
+ * generated. The table is separate so that pages without Python do not load it. A test checks
+ * stormglass/cloud.py against it.
  */
 import type { cloudMembers, latticeMembers } from './cloud-members.ts';
 
 export interface PythonMember {
   readonly name: string;
   /**
-   * As a stub has it after the name, without `self`: a method's overloads, one a line, or `: ` and a type.
+   * The type as a stub shows it after the name, without `self`: a method's overloads, one per line, or `: `
+   * and a type.
    */
   readonly type: string;
-  /** Only where the description in `cloudMembers` does not hold for Python. */
+  /** Set only where the description in `cloudMembers` does not apply to Python. */
   readonly description?: string;
   readonly example: string;
 }

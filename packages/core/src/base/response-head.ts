@@ -4,23 +4,26 @@
  */
 import type { EncodedValue, NodeId } from './ids.ts';
 
-/** `fault` completes "The response has …", and quotes nothing of the result. */
+/** `fault` completes the sentence "The response has …". It never quotes the result. */
 export interface UnusableResponse {
   readonly fault: string;
 }
 
 interface ResponseHead {
   readonly status: number;
-  /** By lower-case name. */
+  /** Keyed by lower-case header name. */
   readonly headers: Map<string, string[]>;
 }
 
-/** The sinks that have succeeded. */
+/** The results of the sinks that succeeded. */
 type Results = ReadonlyMap<NodeId, EncodedValue | undefined>;
 
 type Members = Readonly<Record<string, unknown>>;
 
-/** The server frames the response. A service worker with a wider scope would serve other spaces' paths. */
+/**
+ * Headers that a function may not set. The server controls the framing of the response, and a service worker
+ * with a wider scope could serve the paths of other spaces.
+ */
 const NOT_A_FUNCTIONS: ReadonlySet<string> = new Set([
   'connection',
   'content-length',
@@ -35,7 +38,7 @@ const NOT_A_FUNCTIONS: ReadonlySet<string> = new Set([
 
 const HEADER_NAME = /^[\w!#$%&'*+.^`|~-]+$/u;
 const HEADER_VALUE = /^[\t\u0020-\u007E\u0080-\u00FF]*$/u;
-/** Forwarding machines and most clients read no more. */
+/** Forwarding machines and most clients do not accept longer headers. */
 const HEADERS_LENGTH_MAX = 15 * 1024;
 
 const hasMembers = (value: unknown): value is Members =>
@@ -53,7 +56,7 @@ function headerTextOf(name: string, value: unknown): string | undefined {
   return HEADER_NAME.test(name) && HEADER_VALUE.test(text) ? text : undefined;
 }
 
-/** Takes `multiValueHeaders` and `cookies` too, which handlers for API Gateway return. */
+/** Also accepts `multiValueHeaders` and `cookies`, which handlers written for API Gateway return. */
 function headersOf(result: Members): Map<string, string[]> | undefined {
   const headers = new Map<string, string[]>();
   const groups = [
@@ -81,7 +84,7 @@ function headersOf(result: Members): Map<string, string[]> | undefined {
 /** @param result has a `statusCode` */
 export function headOfResponse(result: Members): ResponseHead | UnusableResponse {
   const { statusCode } = result;
-  // API Gateway takes a status in quotes, and published handlers rely on that.
+  // API Gateway accepts the status as a string, and existing handlers rely on that.
   const status = typeof statusCode === 'string' ? Number(statusCode) : statusCode;
   if (typeof status !== 'number' || !Number.isInteger(status) || status < 200 || status > 599)
     return { fault: 'a statusCode that is not a whole number from 200 to 599' };
@@ -95,7 +98,7 @@ export function headOfResponse(result: Members): ResponseHead | UnusableResponse
     : { status, headers };
 }
 
-/** False for most results, without parsing them. */
+/** A cheap check that rules out most results without parsing them. */
 export const mayDescribeResponse = (result: EncodedValue): boolean =>
   result.startsWith('{') && result.includes('"statusCode":');
 
@@ -116,8 +119,8 @@ export function errorResponseOf(result: EncodedValue): ErrorResponse | undefined
 }
 
 /**
- * The sink whose result is the response of a DAG with `respondWith`. It is empty if none or several of those
- * have succeeded, so that the results are data.
+ * Picks the sink whose result is the response of a DAG with `respondWith`. Returns the empty string unless
+ * exactly one of the listed sinks succeeded. The results are then treated as plain data.
  */
 export function responderAmong(results: Results, respondWith: readonly NodeId[]): NodeId {
   const [only = '', second] = respondWith.filter((node) => results.has(node));

@@ -11,9 +11,9 @@ export const SPACE_LIMITS = {
   keys: 1_000,
   /** UTF-8 bytes of all keys and their values, and the length of the functions' artifacts. */
   bytes: 16 * MEGABYTE,
-  /** Disk space of the tombstones since the last compaction. Beyond it, no key with a new name is written. */
+  /** Disk space used by tombstones since the last compaction. Above this limit, new key names are refused. */
   deletedBytes: 16 * MEGABYTE,
-  /** Invocations that wait while the space's one invocation runs. */
+  /** The number of invocations that may queue. A space runs only one invocation at a time. */
   waitingRuns: 16,
   /** Running time of one attempt. Waiting for a turn or a worker does not count. */
   timeoutMs: 2_000,

@@ -15,7 +15,7 @@ const SPACE_LENGTH_MAX = 64;
 const SPACE_PATTERN = /^[A-Za-z0-9_][A-Za-z0-9_-]{0,63}$/u;
 export const isSpaceId = (text: string): boolean => SPACE_PATTERN.test(text);
 
-/** A Unicode noncharacter. It stands before and after the space in a qualified name. */
+/** A Unicode noncharacter that delimits the space id on both sides in a qualified name. */
 const MARK_CODE = 0xfd_d0;
 const MARK = String.fromCharCode(MARK_CODE);
 
@@ -23,12 +23,12 @@ export const QUALIFIED_KEY_LENGTH_MAX = KEY_LENGTH_MAX + SPACE_LENGTH_MAX + 2 * 
 
 const prefixOf = (space: SpaceId): string => `${MARK}${space}${MARK}`;
 
-/** False for a name of `main` that is its own qualified name, as nearly all are. */
+/** False for nearly all names in `main`, which are their own qualified names. */
 export const hasSpacePrefix = (qualified: string): boolean => qualified.charCodeAt(0) === MARK_CODE;
 
 /**
- * The name that is unique over all spaces. A name of `main` stays as it is, unless it begins with the mark
- * and so could pass for a name of another space.
+ * Makes a name unique across all spaces. A name in `main` is left unchanged, unless it begins with the
+ * delimiter and so could be mistaken for a name in another space.
  */
 export function qualify(space: SpaceId | undefined, name: string): string {
   const id = space ?? MAIN_SPACE;

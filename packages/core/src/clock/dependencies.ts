@@ -38,7 +38,7 @@ export function joinDependencies(a: Dependencies, b: Dependencies, inPlace = fal
   if (a === b || b.size === 0) return a;
   if (inPlace) return joinInto(a, b, true);
   if (a.size === 0) return b;
-  // Memoized: every key that the same two commits wrote joins the same two sets.
+  // Memoized, because all keys written by the same two commits join the same two sets.
   const known = lastJoins.get(a);
   if (known?.other === b) return known.join;
   const join = joinInto(a, b, false);
@@ -72,8 +72,9 @@ function joinInto(a: Dependencies, b: Dependencies, inPlace: boolean): Dependenc
 }
 
 /**
- * The join of all the sets. A few large sets yield the same object each time, because every key that the
- * same commits wrote joins the same sets, and callers skip a set that they have already processed.
+ * Joins all the sets. For a short list of large sets, the result is memoized, so it is the same object each
+ * time. All keys written by the same commits join the same sets, and callers skip a set object that they have
+ * already processed.
  */
 export function joinAllDependencies(all: readonly Dependencies[]): Dependencies {
   if (!all.some(isLarge)) return joinInOnePass(all);
@@ -144,7 +145,7 @@ export function withoutKey(dependencies: Dependencies, key: Key): Dependencies {
   return rest;
 }
 
-/** The clock that every place where a key could be read is known to cover; `undefined`: none is known. */
+/** Returns a clock that every copy of the key is known to cover, or `undefined` if no such clock is known. */
 export type StableClockOf = (key: Key) => VectorClock | undefined;
 
 /**

@@ -18,7 +18,7 @@ export const HYBRID_TICKS_PER_MS = 4096;
  * would be common: two writers whose clocks lag behind the same version both add one tick to it.
  */
 const RESIDUES = 64;
-/** The same with an engine, where every worker and every gateway has a number of its own. */
+/** The modulus in a cluster, where every worker and every gateway has its own number. */
 export const CLUSTER_RESIDUES = MACHINES_MAX * NUMBERS_PER_MACHINE;
 
 /**
@@ -48,7 +48,7 @@ function firstOfResidue(
   return earliest + (ahead < 0 ? ahead + residues : ahead);
 }
 
-/** `w12.3`, the third incarnation of the worker 12, is 12; a writer without a number is 0. */
+/** The worker number in a writer id, such as 12 for `w12.3`. It is 0 if the id has no number. */
 const numberOf = (writer: WriterId): number => Number(/^[^.]*?(\d+)/u.exec(writer)?.[1] ?? 0);
 
 /** The wall milliseconds of a timestamp, its logical part cut off. */

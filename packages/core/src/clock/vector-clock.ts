@@ -91,7 +91,9 @@ export function meetClocks(a: VectorClock, b: VectorClock): VectorClock {
 /** The most writers that a formatted clock lists. A hot key can have thousands. */
 const WRITERS_SHOWN_MAX = 8;
 
-/** Raw ids and counts, `{w1.1:3,w2.1:1}`, for tests that compare clocks. People read `versionText`. */
+/**
+ * Formats raw ids and counts, as in `{w1.1:3,w2.1:1}`, for tests. Text for users comes from `versionText`.
+ */
 export function formatClock(clock: VectorClock): string {
   const parts = [...clock]
     .filter(([, count]) => count > 0)

@@ -20,7 +20,7 @@ export interface WriteStamper {
   readonly next: (key: Key, seen: HybridTimestamp, wallMs: number) => HybridTimestamp;
 }
 
-/** Has 64 timestamps a millisecond, which is enough for all keys together. */
+/** Can issue 64 timestamps per millisecond, which is enough for one sequence shared by all keys. */
 class SingleMachineStamper implements WriteStamper {
   observed: HybridTimestamp = 0;
   readonly #writer: WriterId;
@@ -41,17 +41,20 @@ class SingleMachineStamper implements WriteStamper {
   }
 }
 
-/** Fewer keys are not worth a sweep. */
+/** Old entries are not swept until the map has this many keys. */
 const SWEEP_SIZE_MIN = 1_024;
 
-/** Has 8 timestamps a millisecond. It counts them per key, or a call that writes many would run ahead. */
+/**
+ * Can issue only 8 timestamps per millisecond, so it keeps a sequence per key. Otherwise a call that writes
+ * many keys would run ahead of the wall clock.
+ */
 class ClusterStamper implements WriteStamper {
   observed: HybridTimestamp = 0;
   readonly #writer: WriterId;
-  /** Every later timestamp is larger. It never falls, even if the wall clock does. */
+  /** A lower bound for all future timestamps. It never decreases, even if the wall clock goes back. */
   #floor: HybridTimestamp = 0;
   #highest: HybridTimestamp = 0;
-  /** The last timestamp of each key, at least until `#floor` has reached it. */
+  /** The last timestamp issued for each key. An entry is kept at least until `#floor` reaches it. */
   readonly #last = new Map<Key, HybridTimestamp>();
   #sweepSize = SWEEP_SIZE_MIN;
 
@@ -83,6 +86,6 @@ class ClusterStamper implements WriteStamper {
   }
 }
 
-/** @param machine the writer's machine; `undefined` without an engine */
+/** @param machine the writer's machine in a cluster; `undefined` on a single server */
 export const writeStamper = (writer: WriterId, machine: MachineId | undefined): WriteStamper =>
   machine === undefined ? new SingleMachineStamper(writer) : new ClusterStamper(writer);

@@ -216,8 +216,9 @@ Object.defineProperty(GrownMap.prototype, 'constructor', { value: Map });
 export const SHARED_SIZE_MIN = 64;
 
 /**
- * A map to add entries to: a cheap copy, after which `map` must not change, or with `inPlace` the map
- * itself, which must not be shared. Joins take the copy to cover `map`, so no value may be lowered in it.
+ * Returns a map to which entries can be added. By default this is a cheap copy, and `map` must not change
+ * afterwards. With `inPlace` it is `map` itself, which must not be shared. Joins assume that the copy covers
+ * `map`, so never replace a value with an older one.
  */
 export const writableMap = <K, V>(map: ReadonlyMap<K, V>, inPlace: boolean): Map<K, V> => {
   if (inPlace && map instanceof Map) return map;

@@ -1,6 +1,6 @@
 /**
- * Maps that share their entries with those that they have grown from (`layers.ts`). No map that is passed
- * here may change afterwards, and no value may be `undefined`.
+ * Immutable maps that share entries with the maps they were derived from (`layers.ts`). A map passed to this
+ * module must not change afterwards, and must not contain `undefined` values.
  */
 import { copyOfMap } from './grown-map.ts';
 import {
@@ -21,7 +21,7 @@ function overlaid<V>(lower: Entries<V>, upper: Entries<V>): Entries<V> {
   return both;
 }
 
-/** The key's value in the highest table that has it, down to the table `above`, which is not asked. */
+/** Looks up a key from the top layer downwards. The search stops before it reaches the table `above`. */
 function valueIn<V>(
   top: Layer<Entries<V>> | undefined,
   key: string,
@@ -41,7 +41,7 @@ class LayeredMap<V> extends Map<string, V> {
 
   constructor(base: Entries<V>, changed: Entries<V>) {
     super();
-    // In the base, so that all maps that grow from it share the work.
+    // Compact the base itself, so that all maps derived from it share the work.
     if (base instanceof LayeredMap) base.#top = compacted(base.#top, overlaid);
     let { size } = base;
     for (const key of changed.keys()) if (!base.has(key)) size += 1;
@@ -127,7 +127,10 @@ function visitUnshared<V>(
   }
 }
 
-/** The entries of `map` whose value is not the same object as in `base`. Quick if it has grown from that. */
+/**
+ * The entries of `map` whose value is not the same object as in `base`. Fast if `map` was derived from
+ * `base`.
+ */
 export function entriesBeyond<V>(base: Entries<V>, map: Entries<V>): Entries<V> {
   const beyond = new Map<string, V>();
   visitUnshared(base, map, (value, key) => {
@@ -153,8 +156,8 @@ export function joinedMap<V>(
 }
 
 /**
- * A fold over a map, from 0. A {@link joinedMap} is walked only where it has changed.
- * @param step gets with each value the one that it has replaced, if that went into the result
+ * Creates a fold over a map, starting from 0. For a {@link joinedMap}, it visits only the changed entries.
+ * @param step receives each value, and the value that it replaced if that was already folded into the result
  */
 export function mapFold<V>(
   step: (result: number, key: string, value: V, replaced: V | undefined) => number,

@@ -1,6 +1,6 @@
 /**
- * Sets of texts that share their elements with those that they have grown from (`layers.ts`). No set that is
- * passed here may change afterwards.
+ * Immutable string sets that share elements with the sets they were derived from (`layers.ts`). A set passed
+ * to this module must not change afterwards.
  */
 import {
   bottomLayerOf,
@@ -23,10 +23,10 @@ const union = (a: Texts, b: Texts): Texts => a.union(b);
 class LayeredSet extends Set<string> {
   #top: Layer<Texts>;
 
-  /** @param added has no element of `base` */
+  /** @param added must be disjoint from `base` */
   constructor(base: Texts, added: Texts) {
     super();
-    // In the base, so that all sets that grow from it share the work.
+    // Compact the base itself, so that all sets derived from it share the work.
     if (base instanceof LayeredSet) base.#top = compacted(base.#top, union);
     const below = LayeredSet.topOf(base);
     this.#top = { table: added, below, size: base.size + added.size, folded: [] };
@@ -69,7 +69,7 @@ class LayeredSet extends Set<string> {
   }
 }
 
-// The other methods of `Set` would work on the empty table.
+// Make the other methods of `Set` throw, because they would operate on the empty built-in table.
 for (const name of Object.getOwnPropertyNames(Set.prototype)) {
   if (Object.hasOwn(LayeredSet.prototype, name)) continue;
   Object.defineProperty(LayeredSet.prototype, name, {
@@ -99,7 +99,7 @@ export function grownSet(base: Texts, more: Texts): Texts {
   return base.size < LAYERED_SIZE_MIN ? base.union(added) : new LayeredSet(base, added);
 }
 
-/** The sum of `measure` over a set. A {@link grownSet} is walked only where it has grown. */
+/** The sum of `measure` over a set. For a {@link grownSet}, it visits only the added elements. */
 export function setSum(measure: (element: string) => number): (set: Texts) => number {
   const add = (start: number, table: Texts): number => {
     let sum = start;

@@ -1,8 +1,8 @@
 /**
- * The structure behind large sets and maps: a stack of tables that never change, each several times larger
- * than the one above it, as in a log-structured merge tree. A version that has grown from another shares its
- * tables, so growing costs a logarithm of the size, amortised, however many versions branch off one.
- * (`GrownMap` is quicker for a session, whose versions form a line.)
+ * The structure behind large sets and maps: a stack of immutable tables, each several times larger than the
+ * one above it, as in a log-structured merge tree. A derived version shares the tables of its base, so adding
+ * to it takes amortized logarithmic time, however many versions branch from the same base. (`GrownMap` is
+ * faster for a session, whose versions rarely branch.)
  */
 
 interface Table {
@@ -12,15 +12,15 @@ interface Table {
 export interface Layer<T extends Table> {
   readonly table: T;
   readonly below: Layer<T> | undefined;
-  /** The members of this layer and all below it. */
+  /** The number of members in this layer and all layers below it. */
   readonly size: number;
-  /** The results of folds over those members, by the number of the fold. */
+  /** Memoized results of folds over those members, indexed by fold number. */
   readonly folded: (number | undefined)[];
 }
 
 /** Smaller collections are as fast to copy and to walk as to share. */
 export const LAYERED_SIZE_MIN = 64;
-/** A table is merged with the one below it unless that is more than this many times as large. */
+/** A table is merged into the table below it, unless the lower table is more than this many times larger. */
 const GROWTH = 8;
 
 const foldedOfTables = new WeakMap<Table, Layer<Table>['folded']>();
@@ -32,7 +32,10 @@ export function bottomLayerOf<T extends Table>(table: T): Layer<T> {
   return { table, below: undefined, size: table.size, folded };
 }
 
-/** A stack with the same members, whose tables grow by {@link GROWTH} downwards. */
+/**
+ * Returns a stack with the same members, in which each table is over {@link GROWTH} times the size of the
+ * table above it.
+ */
 export function compacted<T extends Table>(
   top: Layer<T>,
   merge: (lower: T, upper: T) => T,
@@ -45,7 +48,7 @@ export function compacted<T extends Table>(
   return table === top.table ? top : { ...top, table, below };
 }
 
-/** The lowest first. */
+/** The tables of a stack, lowest first. */
 export function tablesOf<T extends Table>(top: Layer<T>): T[] {
   const tables: T[] = [];
   for (let layer: Layer<T> | undefined = top; layer !== undefined; layer = layer.below)
@@ -53,7 +56,7 @@ export function tablesOf<T extends Table>(top: Layer<T>): T[] {
   return tables.toReversed();
 }
 
-/** The tables of `top` that `other` does not share. They have every member in which `top` exceeds it. */
+/** The tables of `top` that `other` does not share. They contain every member that `top` adds to `other`. */
 export function unsharedTables<T extends Table>(top: Layer<T>, other: Layer<T>): T[] {
   const shared = tablesOf(other);
   return tablesOf(top).filter((table) => !shared.includes(table));
@@ -62,8 +65,8 @@ export function unsharedTables<T extends Table>(top: Layer<T>, other: Layer<T>):
 let folds = 0;
 
 /**
- * A fold over the layers of a stack, from 0, which visits each layer once.
- * @param step adds a layer's table to the result for those below it
+ * Creates a memoized fold over the layers of a stack, starting from 0. Each layer is visited only once.
+ * @param step adds a layer's table to the result for the layers below it
  */
 export function layerFold<T extends Table>(
   step: (result: number, layer: Layer<T>) => number,

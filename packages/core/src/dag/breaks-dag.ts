@@ -5,7 +5,10 @@ import type { DagShape } from './dag-shape.ts';
 import { parameterOf } from './parameter-of.ts';
 import { hasDefault, portsNamedBy, type Signature, type SignatureOf } from './signature.ts';
 
-/** True where an edge or a node loses its parameter, or arguments that fitted before would be refused. */
+/**
+ * True if a parameter that an edge or a node refers to is removed, or if previously valid arguments would be
+ * refused.
+ */
 export function breaksDag(dag: DagShape, before: SignatureOf, after: SignatureOf): boolean {
   let edgesInto: ReadonlyMap<string, DagShape['edges']> | undefined;
   const changes = new Map<Signature, ReturnType<typeof changeOf>>();

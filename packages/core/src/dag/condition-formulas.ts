@@ -1,24 +1,27 @@
 /**
- * The conditions of one node as formulas over its outcome, so that `result.n > 5` is known to exclude
- * `result.n <= 5`. Different paths count as independent, so a formula may allow an outcome that cannot be.
+ * Translates the conditions of one node into Boolean formulas over its outcome, so that `result.n > 5` is
+ * known to exclude `result.n <= 5`. Different paths are treated as independent, so a formula may allow an
+ * impossible outcome.
  */
 import { compareTexts } from '../text/text-order.ts';
 import { COMPARISONS, type Expression, isTruthy } from './expression.ts';
 import { ALWAYS, type Choice, type Formula, type Formulas, NEVER } from './formulas.ts';
 
-/** A part of a condition that asks about one subject: a value, or two that are compared. */
+/**
+ * A part of a condition that tests one subject: a single value, or a pair of values compared with each other.
+ */
 interface Test {
   readonly subject: string;
   /** The constant that the value is compared with. */
   readonly constant?: unknown;
-  /** The cases of a subject that is two values, or a constant. */
+  /** The cases to distinguish, if they are fixed in advance: for a pair of values, or for `error` itself. */
   readonly cases?: readonly unknown[];
   readonly holds: (value: unknown) => boolean;
 }
 
 const textOf = (expression: Expression): string => JSON.stringify(expression);
 
-/** Less, equal and greater; then equal and different without an order. */
+/** Sample pairs: less, equal and greater, then an equal and an unequal pair that have no ordering. */
 const PAIRS = [
   [0, 1],
   [0, 0],
@@ -69,7 +72,9 @@ function testsIn(expression: Expression): readonly Test[] {
     : [testOf(expression)];
 }
 
-/** A value of each kind that the tests can tell apart: the constants, and one between each two. */
+/**
+ * One sample of each class of values that the tests can distinguish: the constants, and values between them.
+ */
 function casesOf(tests: readonly Test[]): readonly unknown[] {
   const constants = [...new Set([0, '', ...tests.map(({ constant }) => constant)])];
   const numbers = constants
@@ -84,7 +89,7 @@ function casesOf(tests: readonly Test[]): readonly unknown[] {
   ];
 }
 
-/** @returns for each of these expressions, the formula that its value is truthy */
+/** @returns a function that gives, for any of these expressions, the formula for "its value is truthy" */
 export function conditionFormulas(
   formulas: Formulas,
   expressions: readonly Expression[],

@@ -12,7 +12,7 @@ import type { DagEdge } from './dag.ts';
 import type { Expression } from './expression.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 
-/** A fault in a condition's text. `reason` has no full stop, and `at` counts characters from 0. */
+/** An error in a condition's text. `reason` has no final period, and `at` counts characters from 0. */
 interface Fault {
   readonly reason: string;
   readonly at: number;
@@ -25,9 +25,9 @@ export type Condition =
       readonly about: 'result' | 'error';
       readonly expression: Expression;
       readonly source: string;
-      /** It names neither result nor error, and counts as one about the result. */
+      /** The condition mentions neither `result` nor `error`. It is treated as a condition on the result. */
       readonly isConstant: boolean;
-      /** The condition runs, but probably not as meant. Saving a DAG warns of it. */
+      /** Set if the condition is valid but probably a mistake. Saving the DAG reports this warning. */
       readonly warning: Fault | undefined;
     };
 
@@ -86,7 +86,10 @@ const CONTROLS = new Map(Object.entries({ b: '\b', f: '\f', n: '\n', r: '\r', t:
 
 const ERROR_TEXTS: readonly string[] = ['name', 'message', 'code', 'type', 'node'];
 
-/** An error has a `code` as text, even if it was thrown with a number. */
+/**
+ * `error.code` is always a string, even if a number was thrown. Convert it back when it is compared with a
+ * number.
+ */
 function besideNumber(side: Expression, other: Expression): Expression {
   const isNumber = other.kind === 'constant' && typeof other.value === 'number';
   return isNumber && side.kind === 'path' && side.names.join() === 'error,code'
@@ -187,7 +190,7 @@ class Parser {
     );
   }
 
-  /** Escapes are those of a JavaScript module. */
+  /** Decodes a string literal, with the same escape sequences as in a JavaScript module. */
   #unquoted({ source, at }: Token): string {
     const inside = source.slice(1, -1);
     let text = '';
@@ -272,7 +275,7 @@ function parse(text: string): ParsedCondition {
 const PARSED_MAX = 4096;
 const parsed = new Map<string, ParsedCondition>();
 
-/** Never throws, whatever the text holds. Memoized: every run asks again. */
+/** Never throws, whatever the input. It is memoized because every run parses the same conditions. */
 export function parseCondition(text: string): ParsedCondition {
   const { conditionLengthMax: lengthMax } = FLOW_LIMITS;
   if (text.length > lengthMax) {
@@ -286,7 +289,7 @@ export function parseCondition(text: string): ParsedCondition {
   return answer;
 }
 
-/** A condition of a validated DAG. */
+/** Parses a condition of a validated DAG, so a syntax error is an assertion failure. */
 export function conditionOf(text: string): Condition {
   const answer = parseCondition(text);
   assert(answer.ok, 'the conditions of a validated DAG parse');

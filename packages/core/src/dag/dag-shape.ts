@@ -15,7 +15,10 @@ export function sourcesOf(dag: DagShape): readonly NodeId[] {
   return dag.nodes.map((node) => node.id).filter((id) => !targets.has(id));
 }
 
-/** The nodes whose results are the run's: only error edges leave them, if any. In the order of the DAG. */
+/**
+ * The nodes whose results form the run's result, in DAG order. They have no outgoing edges except error
+ * edges.
+ */
 export const sinksOf = ({ nodes, edges }: DagShape): readonly NodeId[] =>
   endsOf({ nodes, edges: edges.filter((edge) => !isErrorEdge(edge)) });
 
@@ -57,7 +60,7 @@ function peel(dag: DagShape): {
   return { order, blocked };
 }
 
-/** These nodes, and all that their edges lead to. */
+/** These nodes and all their descendants. */
 export function withAllBehind(
   nodes: readonly NodeId[],
   { edges }: Pick<DagShape, 'edges'>,

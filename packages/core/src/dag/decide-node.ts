@@ -17,15 +17,20 @@ export type SkipReason =
 export type NodeDecision =
   | {
       readonly kind: 'run';
-      /** By parameter, what the edges bring. An edge that brings nothing still hides a default. */
+      /**
+       * The values that the taken edges carry, by parameter. An edge without a value still overrides a
+       * default.
+       */
       readonly values: ReadonlyMap<string, EncodedValue | undefined>;
     }
   | ({ readonly kind: 'skip' } & SkipReason);
 
 /**
- * The edges without a parameter of which one must be taken. A required edge is none of them, or a
- * reservation would stand in for a refused approval. Beside one, a single edge can mean by `false` only that
- * the node does without it.
+ * The ordering edges (edges without a parameter) of which at least one must be taken.
+ *
+ * Required edges do not count as alternatives. Otherwise a required reservation could let the node run
+ * despite a refused approval. If the only edge besides the required ones has `required: false`, it has no
+ * alternative, so it is simply optional.
  */
 export function afterAlternatives<Edge extends Pick<DagEdge, 'parameter' | 'required'>>(
   incoming: readonly Edge[],

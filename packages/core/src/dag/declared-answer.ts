@@ -1,6 +1,6 @@
 /**
- * The `answer` that a wait declares (docs/guides/waits.md#answers): the values that resume it, the result
- * that they give, and the conditions that can be asked of that result.
+ * The rules for the `answer` that a wait declares (docs/guides/waits.md#answers): which values resume the
+ * wait, what result they produce, and which conditions make sense for that result.
  */
 import type { Failure } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';
@@ -42,7 +42,7 @@ function schemaErrorOf(answer: DeclaredAnswer, value: unknown): string | undefin
     : undefined;
 }
 
-/** Why this JSON text does not resume a wait with this `answer`. */
+/** Returns a failure if this JSON text is not a valid value for a wait with this `answer`. */
 export function checkDeclaredAnswer(
   answer: DeclaredAnswer | undefined,
   value: EncodedValue,
@@ -55,7 +55,7 @@ export function checkDeclaredAnswer(
 
 /**
  * The result of a wait with an `answer`.
- * @param value an answer that fits; absent after a timeout
+ * @param value a valid answer; absent after a timeout
  */
 export function answerResultOf(
   value: EncodedValue | undefined,
@@ -68,23 +68,25 @@ export function answerResultOf(
   return `{${[...members, `"question":${question ?? 'null'}`].join()}}`;
 }
 
-/** The failure of a wait with an `answer` that times out, and has no edge for that. */
+/** The failure of a wait with an `answer` that times out and has no `timeout` edge. */
 export const unanswered = (node: string): Failure => ({
   type: 'timeout',
   node,
   detail: `Nobody has answered ${node} in time, and it has no edge for its timeout.`,
 });
 
-/** The subject of a condition. */
+/** Describes the wait result that a condition is checked against. */
 export interface AnswerSubject {
   readonly answer: DeclaredAnswer;
-  /** It is a list with a result for each item. */
+  /** The result is a list, with one answer per item. */
   readonly isList: boolean;
   /** The wait has timed out, so the result has only `question`. */
   readonly isTimedOut: boolean;
 }
 
-/** The members below a single result; `undefined` if the path does not lead into one. */
+/**
+ * The part of a path that lies inside a single answer; `undefined` if the path does not lead into an answer.
+ */
 function membersOf(part: Expression, { isList }: AnswerSubject): readonly string[] | undefined {
   if (part.kind !== 'path' || part.names[0] !== 'result') return undefined;
   const members = part.names.slice(1);
@@ -120,8 +122,9 @@ function comparisonError(side: Expression, other: Expression, subject: AnswerSub
 }
 
 /**
- * Why the expression asks for something that the answer cannot have. It has no full stop.
- * @param isTested it decides something, and does not just travel
+ * Explains why the expression refers to something that the answer can never contain. The text has no final
+ * period.
+ * @param isTested whether the value is used as a condition, rather than only carried along an edge
  */
 export function schemaErrorOfCondition(
   part: Expression,

@@ -1,6 +1,6 @@
 /**
- * Finds the nodes that can run although an edge into them was refused or has failed, and those whose
- * required edges keep them from ever running (docs/reference/flows.md#warnings).
+ * Finds nodes that can run even though one of their incoming edges was not taken, and nodes whose required
+ * edges prevent them from ever running (docs/reference/flows.md#warnings).
  */
 import type { NodeId } from '../base/ids.ts';
 import { isErrorEdge } from './condition.ts';
@@ -12,9 +12,9 @@ import type { SignatureOf } from './signature.ts';
 
 export interface NodeWarning {
   readonly node: NodeId;
-  /** In the terms of the DAG's JSON. */
+  /** The message, which may mention fields of the DAG's JSON. */
   readonly detail: string;
-  /** The same without those terms, if `detail` has any. */
+  /** The same message without JSON field names, if `detail` has any. */
   readonly plain?: string;
 }
 
@@ -41,7 +41,10 @@ interface Outvoted {
   readonly hasAlternative: boolean;
 }
 
-/** Whether an edge without a parameter is taken together with this one, and so says when its node runs. */
+/**
+ * Whether an ordering edge has the same ends and condition as this edge, and so already decides when the node
+ * runs.
+ */
 const hasTwin = (possible: PossibleRuns, { from, to, parameter, when }: DagEdge): boolean =>
   parameter !== undefined &&
   when !== undefined &&
@@ -49,7 +52,10 @@ const hasTwin = (possible: PossibleRuns, { from, to, parameter, when }: DagEdge)
     .edgesInto(to)
     .some((other) => other.parameter === undefined && other.from === from && other.when === when);
 
-/** Finds a run in which the node runs by another edge, without this one and without an alternative to it. */
+/**
+ * Finds a run in which another edge lets the node run, although neither this edge nor an alternative to it is
+ * taken.
+ */
 export function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | undefined {
   const { formulas, taken } = possible;
   const { to, parameter } = edge;
@@ -61,7 +67,7 @@ export function outvotedOf(possible: PossibleRuns, edge: DagEdge): Outvoted | un
   const standsIn = (other: DagEdge): boolean =>
     isOptional ||
     (other.parameter === parameter && (parameter !== undefined || other.required !== true));
-  // A handler of several failures is meant for any of them.
+  // Error edges count as alternatives, because a handler of several failures should run for any of them.
   const { alternatives = [], rivals = [] } = Object.groupBy(
     possible.edgesInto(to).filter((other) => other !== edge && standsIn(other)),
     (other) =>

@@ -1,7 +1,7 @@
 /**
- * Editions: the defaults that a function, a DAG or a trigger has by its field `edition`
- * (docs/reference/editions.md). Code asks {@link settingOf} for a setting, and never for the edition. The
- * rows of a released edition never change.
+ * Editions: the defaults that a function, a DAG or a trigger selects with its `edition` field
+ * (docs/reference/editions.md). Code reads a setting through {@link settingOf}, and never checks the edition
+ * itself. The rows of a released edition never change.
  */
 
 /** Oldest first. */
@@ -9,14 +9,22 @@ export const editions = [2027] as const;
 export type Edition = (typeof editions)[number];
 export const NEWEST_EDITION: Edition = 2027;
 
-/** The ports of a DAG that a caller may fill although they have a value: each as `node.port`, or all. */
+/**
+ * The ports of a DAG that a caller may override even though they have a value: a list of `node.port`, or all.
+ */
 export type OpenedPorts = '*' | readonly string[];
 
-/** Which arguments of a Python function get their annotated type: all, an endpoint's plain texts, or none. */
+/**
+ * Which arguments of a Python function are converted to their annotated type: all, only plain strings from an
+ * endpoint, or none.
+ */
 export const annotationRules = ['convert', 'endpoints', 'ignore'] as const;
 export type AnnotationRule = (typeof annotationRules)[number];
 
-/** The disposition of a keyed request that does not fit an earlier one of its run: held back, or sent. */
+/**
+ * Whether to stop or send a request with an idempotency key that conflicts with an earlier request of its
+ * run.
+ */
 export const mismatchRules = ['stop', 'send'] as const;
 export type MismatchRule = (typeof mismatchRules)[number];
 
@@ -24,33 +32,33 @@ type Strictness = 'warn' | 'fail';
 
 /** The settings whose default depends on the edition. */
 interface EditionSettings {
-  /** `undefined` commits, with a warning. */
+  /** Whether a 4xx response rolls back the run. With `undefined`, the run commits with a warning. */
   readonly rollbackOn4xx: boolean | undefined;
   readonly rollbackOn5xx: boolean;
   readonly open: OpenedPorts;
-  /**
-   * A function gets the address at which callers reach the endpoints, and not the header `Host` as it came.
-   */
+  /** Functions see the public address of the endpoints instead of the raw `Host` header. */
   readonly publicAddress: boolean;
-  /** A text body is read in the character set that it states, and `request.bytes` has what was sent. */
+  /** A text body is decoded with its declared charset, and `request.bytes` contains the raw bytes. */
   readonly decodeCharset: boolean;
-  /** A `cloud.update` of an expiring value that has neither `ttlMs` nor `keepTtl`. */
+  /** How to treat a `cloud.update` of an expiring value that passes neither `ttlMs` nor `keepTtl`. */
   readonly unstatedExpiry: Strictness;
   readonly annotations: AnnotationRule;
-  /** A value that JSON would change, and a hash of a secret's placeholder. */
+  /** How to treat a value that JSON encoding would change, or hashing a secret's placeholder. */
   readonly inexactValues: Strictness;
-  /** The rules of git by which `deploy` leaves out data: all, or the plain patterns of a `.gitignore`. */
+  /**
+   * Which git ignore rules `deploy` applies to data files: all, or only the plain patterns in `.gitignore`.
+   */
   readonly gitRules: 'plain' | 'all';
   readonly onMismatch: MismatchRule;
-  /** The end of a run that fails while a shield holds back its cancellation. */
+  /** The final status of a run that fails while a shield is delaying its cancellation. */
   readonly pendingCancellation: 'fail' | 'cancel';
-  /** A failure trigger is also notified of the other runs that need attention. */
+  /** Failure triggers are also notified of runs that did not fail but need attention. */
   readonly toldOfSucceeded: boolean;
-  /** A deploy of a declaration that can never take effect. */
+  /** How a deploy treats a declaration that can never take effect. */
   readonly ineffectiveDeclarations: Strictness;
 }
 
-/** The definitions to which a row applies. One definition is of several kinds. */
+/** The kinds of definition to which a row can apply. A definition can have several of these traits. */
 export type DefinitionTrait =
   | 'function'
   | 'uses-cloud'
@@ -66,13 +74,13 @@ export type DefinitionTrait =
 
 interface Row<Value> {
   readonly of: readonly DefinitionTrait[];
-  /** The default of a definition that has no edition, or an earlier one. */
+  /** The default for a definition with no edition, or with an edition before `since`. */
   readonly before: Value;
   readonly since: Edition;
   readonly value: Value;
-  /** The behaviour with `value`, and with `before`. Each is a sentence. */
+  /** Two sentences that describe the behavior with `value` and with `before`. */
   readonly texts: readonly [withValue: string, withBefore: string];
-  /** The setting with which a definition keeps its behaviour, as JSON has it. */
+  /** The setting, in JSON syntax, that preserves the old behavior. */
   readonly otherwise?: string;
 }
 
@@ -241,7 +249,10 @@ const isName = (name: string): name is EditionSettingName => Object.hasOwn(editi
 
 const editionSettingNames: readonly EditionSettingName[] = Object.keys(editionTable).filter(isName);
 
-/** Only a function with ports says whether it takes `cloud`. Every other form may reach it. */
+/**
+ * Only a function in the `ports` form declares whether it uses `cloud`. All other forms are assumed to use
+ * it.
+ */
 export const traitsOfFunction = (definition: {
   readonly language: string;
   readonly usesCloud: boolean;
@@ -256,7 +267,10 @@ export const traitsOfFunction = (definition: {
   ];
 };
 
-/** @param hasDefaults it is the endpoint of a DAG that has a port which the edition closes */
+/**
+ * @param hasDefaults whether this is an endpoint whose DAG has a port with a value, which the edition would
+ * close to callers
+ */
 export const traitsOfTrigger = (
   { http, schedule, failure }: Partial<Record<'http' | 'schedule' | 'failure', unknown>>,
   hasDefaults: boolean,
@@ -271,13 +285,13 @@ export const traitsOfTrigger = (
 interface EditionChange {
   readonly setting: EditionSettingName;
   readonly detail: string;
-  /** For a definition that gets the row: the setting that keeps its behaviour. */
+  /** If the change turns the new default on: the setting that preserves the old behavior. */
   readonly otherwise?: string | undefined;
 }
 
 /**
- * The rows by which a definition behaves differently after its edition has changed. A setting that it
- * states afterwards is no matter of the edition, and one that it has stated before may have had that value.
+ * Lists how a definition's behavior changes when its edition changes. A setting is left out if the new
+ * definition sets it explicitly, or if the old definition already set it to the new default.
  */
 export function editionChangesOf(
   traits: readonly DefinitionTrait[],

@@ -1,10 +1,13 @@
 /**
- * The ports that get a whole request or payload, in place of one of its values.
+ * Finds the ports that receive a whole request or payload, rather than one of its fields.
  */
 import type { FunctionDefinition } from './dag.ts';
 import type { PlannedNode } from './plan.ts';
 
-/** By sub-DAG, its ports that lead to a handler. The paths to a sub-DAG multiply with each level. */
+/**
+ * For each sub-DAG, the ports that lead to a handler. Memoized, because the number of paths to a sub-DAG
+ * multiplies with each level of nesting.
+ */
 const eventPorts = new WeakMap<object, ReadonlyMap<string, FunctionDefinition>>();
 
 /** The port that gets all of a request or a payload, if the function has one. */
@@ -15,7 +18,7 @@ export const eventPortOf = ({
 }: FunctionDefinition): string | undefined =>
   isHandler === true || runsAs === 'openwhisk' ? parameters[0]?.name : undefined;
 
-/** The function whose event the port is: a Lambda handler, or one behind an adapter. */
+/** The function that receives this port as its event: a Lambda handler, or a function behind an adapter. */
 export function eventFunctionOf(
   { definition, subDag }: PlannedNode,
   port: string,

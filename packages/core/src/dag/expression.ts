@@ -1,8 +1,8 @@
 /**
- * A parsed expression of `when`, `value` or `while`, and its value.
+ * Evaluates a parsed expression of `when`, `value` or `while`.
  *
- * It means what JavaScript means, except that a missing member is `undefined` at any depth, only own
- * properties are seen, and no comparison converts a type.
+ * The semantics are JavaScript's, except that a missing member is `undefined` at any depth, only own
+ * properties are visible, and comparisons never convert types.
  */
 import { fail, type Result, succeed } from '../base/failure.ts';
 
@@ -22,7 +22,10 @@ export type Expression =
       readonly right: Expression;
     };
 
-/** Negative, zero or positive. NaN, for which no comparison holds, unless both are numbers or texts. */
+/**
+ * Returns a negative number, zero or a positive number. Unless both values are numbers or both are strings,
+ * it returns NaN, for which every ordering comparison is false.
+ */
 function order(left: unknown, right: unknown): number {
   if (typeof left === 'number' && typeof right === 'number')
     return left === right ? 0 : left - right;
@@ -43,7 +46,7 @@ export const COMPARISONS: ReadonlyMap<string, (left: unknown, right: unknown) =>
   ],
 );
 
-/** As people type a number: `1,200.50`, `1 200` or `12,5`. */
+/** Matches numbers as people type them: `1,200.50`, `1 200` or `12,5`. */
 const TYPED_NUMBER = /^[+-]?(?:\d{1,3}(?:[\s,.'_]\d{3})+|\d+)(?:[.,]\d+)?$/u;
 
 function spellsNumber(text: string): boolean {
@@ -59,7 +62,7 @@ const memberOf = (holder: unknown, name: string): unknown =>
 const asNumber = (value: unknown): unknown =>
   typeof value === 'string' && String(Number(value)) === value ? Number(value) : value;
 
-/** A longer text is not cut, since the rest of a secret in it could not be masked. */
+/** A longer string is omitted, not truncated, because a secret that was cut in two could not be masked. */
 const SHOWN_LENGTH_MAX = 200;
 
 function described(value: unknown): string {
@@ -70,12 +73,12 @@ function described(value: unknown): string {
 }
 
 /**
- * A condition holds if this value is truthy.
+ * Evaluates an expression. A condition holds if the value is truthy.
  *
- * Fails with `invalid-condition` if it orders a number and a string that spells one. Forms, paths and queries
- * give only text, and `false` would send an order of "900" past the approval of those above 500.
- *
- * @param isDoubtful the texts that fail so. For any other, the comparison is false
+ * Fails with `invalid-condition` if `<`, `<=`, `>` or `>=` compares a number with a numeric string. Forms,
+ * paths and queries supply only strings, so returning `false` would let an order of "900" skip the approval
+ * required above 500.
+ * @param isDoubtful selects the strings that cause this failure. For other strings, the comparison is false
  */
 export function evaluate(
   { expression, source }: { readonly expression: Expression; readonly source: string },

@@ -1,5 +1,5 @@
 /**
- * The cycles that keep a graph from being a DAG, and the path that an edge would close.
+ * Finds cycles in a graph, and paths that a new edge would turn into a cycle.
  */
 import { must } from '../base/assert.ts';
 import type { NodeId } from '../base/ids.ts';
@@ -7,14 +7,14 @@ import type { DagShape } from './dag-shape.ts';
 import type { DagEdge } from './dag.ts';
 
 /**
- * Cycles without a common node, at least one when there is any. Each lists its nodes in the order
- * of the edges and begins with the one that comes first in the DAG; a self edge is a cycle of one.
+ * Returns disjoint cycles, and at least one if the graph has any. Each cycle lists its nodes in edge order,
+ * starting with the node that comes first in the DAG. A self edge is a cycle of length one.
  */
 export function findCycles(dag: DagShape): readonly (readonly NodeId[])[] {
   const ids = [...new Set(dag.nodes.map(({ id }) => id))];
   const positions = new Map(ids.map((id, position) => [id, position]));
   const edgesInto = Map.groupBy(dag.edges, (edge) => edge.to);
-  // A depth-first search against the edges. It enters each node once and follows each edge once.
+  // A depth-first search that follows edges backwards. It visits each node and each edge once.
   const unvisited = new Set(ids);
   const path: { readonly id: NodeId; readonly edges: Iterator<DagEdge, undefined> }[] = [];
   const depths = new Map<NodeId, number>();

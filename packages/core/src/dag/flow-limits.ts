@@ -5,7 +5,7 @@
 export const FLOW_LIMITS = {
   /** Characters of a condition. It also bounds the depth of the parser's recursion. */
   conditionLengthMax: 1000,
-  /** Characters of a node's `arguments` as JSON. They travel with every run. */
+  /** Characters of a node's `arguments` as JSON. They are sent with every run. */
   argumentsLengthMax: 65_536,
   retriesMax: 100,
   retryDelayDefaultMs: 200,
@@ -15,9 +15,9 @@ export const FLOW_LIMITS = {
   itemsMax: 10_000,
   roundsDefault: 100,
   roundsMax: 10_000,
-  /** Nested calls inside each other. */
+  /** The maximum depth of nested calls. */
   nestingMax: 16,
-  /** A year, also a leap year. */
+  /** One year, counted as a leap year. */
   waitMsMax: 366 * 24 * 3_600_000,
   choicesMax: 50,
   choiceLengthMax: 100,

@@ -1,6 +1,6 @@
 /**
- * Boolean formulas as a reduced, ordered binary decision diagram (Bryant, 1986). Equal formulas are equal
- * numbers, so one is satisfiable unless it is `NEVER`.
+ * Boolean formulas as a reduced, ordered binary decision diagram (Bryant, 1986). Equivalent formulas get the
+ * same number, so a formula is satisfiable unless it is `NEVER`.
  */
 import { must } from '../base/assert.ts';
 
@@ -9,11 +9,14 @@ export type Formula = number;
 export const NEVER: Formula = 0;
 export const ALWAYS: Formula = 1;
 
-/** The work is exponential at worst, and holds the server's thread. This is about a tenth of a second. */
+/**
+ * The work is exponential in the worst case, and blocks the server's thread. This limit is about 0.1 s of
+ * work.
+ */
 const STEPS_MAX = 60_000;
-/** It bounds the depth of the recursion. */
+/** This limit bounds the depth of the recursion. */
 const VARIABLES_MAX = 2_000;
-/** A row of a table costs far less than a step that is memoized. */
+/** Visiting a table row costs far less than a memoized step, so this many rows count as one step. */
 const ROWS_PER_STEP = 16;
 
 interface Decision {
@@ -37,18 +40,20 @@ export class Formulas {
     ifFalse: end,
     ifTrue: end,
   }));
-  /** By variable, its decisions by their two branches. The newest variable is decided first. */
+  /**
+   * For each variable, its decision nodes, keyed by their two branches. The newest variable is tested first.
+   */
   readonly #known: Map<number, Formula>[] = [];
   readonly #conjunctions = new Map<number, Formula>();
   readonly #negations = new Map<Formula, Formula>();
   #steps = 0;
 
-  /** Once it is true, the formulas that come out mean nothing. */
+  /** Whether the work limit was exceeded. From then on, the returned formulas are meaningless. */
   get isExhausted(): boolean {
     return this.#steps > STEPS_MAX || this.#known.length > VARIABLES_MAX;
   }
 
-  /** Counts work that is done outside, such as looking at each of so many edges. */
+  /** Charges work done outside this class, such as visiting `rows` edges, to the work limit. */
   spend(rows: number): void {
     this.#steps += rows / ROWS_PER_STEP;
   }
@@ -71,7 +76,7 @@ export class Formulas {
     return this.isExhausted ? NEVER : from(0, bits);
   }
 
-  /** A formula that depends on no other. */
+  /** Creates a new independent variable. */
   variable(): Formula {
     return this.among(this.choice(2), (index) => index === 1);
   }

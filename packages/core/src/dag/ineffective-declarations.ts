@@ -1,6 +1,7 @@
 /**
- * The list of declarations that can never take effect (docs/reference/editions.md#ineffective-declarations).
- * Saving warns of each, and a deploy in an edition refuses it. What may still take effect is no row.
+ * The declarations that can never take effect (docs/reference/editions.md#ineffective-declarations). Saving
+ * one gives a warning, and a deploy refuses it if the definition has an edition. Do not list a declaration
+ * here if it might take effect in some case.
  */
 import { msOfIsoTime } from '../text/iso-time.ts';
 import { VALUE_FIELD, type KeyIndex } from '../query/key-index.ts';
@@ -17,7 +18,10 @@ interface Row {
   readonly refusedFrom: Edition;
 }
 
-/** The ids are public. The command line finds the last two, and a test holds its copy to this one. */
+/**
+ * The ids are public. The last two are detected by the command line, and a test checks its copy against this
+ * table.
+ */
 export const ineffectiveDeclarations = {
   'unreadable-path': {
     remedy:
@@ -54,13 +58,15 @@ export const ineffectiveDeclarations = {
 
 type DeclarationId = keyof typeof ineffectiveDeclarations;
 
-/** A warning of saving. Only that of an ineffective declaration has an `id`. */
+/**
+ * A warning reported when a definition is saved. Only warnings about ineffective declarations have an `id`.
+ */
 export interface DeclarationWarning {
   readonly id?: string | undefined;
   readonly detail: string;
 }
 
-/** @param finding a sentence, which the row's remedy follows */
+/** @param finding a sentence that describes the problem; the row's remedy is appended to it */
 export const ineffective = (id: DeclarationId, finding: string): DeclarationWarning => ({
   id,
   detail: `${finding} ${ineffectiveDeclarations[id].remedy}`,
@@ -97,7 +103,7 @@ export const ineffectiveOfIndex = ({ prefix, fields }: KeyIndex): DeclarationWar
   ...fields.flatMap((field) => (field === VALUE_FIELD ? [] : warningsOfPath('A field', field))),
 ];
 
-/** For a value that a definition gives the port `until` of a wait. `null` means no time limit. */
+/** Checks the value that a definition gives to a wait's `until` port. `null` means no time limit. */
 export function warningsOfUntil(node: string, until: unknown): DeclarationWarning[] {
   const isReference = typeof until === 'object' && until !== null && '$ref' in until;
   if (until === undefined || until === null || isReference || msOfIsoTime(until) !== undefined)

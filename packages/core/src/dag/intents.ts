@@ -1,6 +1,7 @@
 /**
- * The marks of the studio that a DAG's author has called intended. Each is an entry of the layout whose name
- * is `!`, the mark's kind, its node and its subject. No node can have such a name.
+ * An intent records that a DAG's author accepted one of the studio's warning marks as intended. It is stored
+ * as a layout entry whose name is `!` followed by the mark's kind, node and subject. No node can have such a
+ * name.
  */
 import type { NodeId } from '../base/ids.ts';
 import type { NodePlace } from './dag.ts';
@@ -9,7 +10,9 @@ import { isCornerName, isNoteName } from './notes.ts';
 export interface Intent {
   readonly kind: string;
   readonly node: NodeId;
-  /** Tells the marks of one kind and node apart: another node, or `.` and a port. */
+  /**
+   * Distinguishes marks of the same kind on the same node. It is another node's id, or `.` and a port name.
+   */
   readonly subject: string;
 }
 
@@ -23,12 +26,12 @@ export const intentEntry = (intent: Intent): [string, NodePlace] => [
   { x: 0, y: 0 },
 ];
 
-/** `undefined` for any other entry of a layout. */
+/** Parses the name of a layout entry. Returns `undefined` if the entry is not an intent. */
 export function intentOf(name: string): Intent | undefined {
   const [, kind = '', node = '', subject] = INTENT_NAME.exec(name) ?? [];
   return subject === undefined ? undefined : { kind, node, subject };
 }
 
-/** Whether a layout keeps this entry: a note or a frame, or the place or an intent of one of these nodes. */
+/** Whether a layout keeps this entry: a note, a frame, or the position or an intent of one of these nodes. */
 export const belongsToLayout = (name: string, nodes: ReadonlySet<NodeId>): boolean =>
   isNoteName(name) || isCornerName(name) || nodes.has(intentOf(name)?.node ?? name);

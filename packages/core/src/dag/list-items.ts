@@ -1,16 +1,16 @@
 /**
- * The names of a list's items, and whether their keys still mean the same items in a new attempt or a retry
- * (docs/reference/effects.md#lists).
+ * Names the items of a list, and checks that idempotency keys still refer to the same items in a new attempt
+ * or a retry (docs/reference/effects.md#lists).
  */
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import type { EncodedValue } from '../base/ids.ts';
 import { tagOfText } from '../lattice/etag.ts';
 import { valueAtSteps } from '../text/value-path.ts';
 
-/** A list of which at least one item has sent its key. */
+/** A list in which at least one item has sent a request with its idempotency key. */
 export interface SentList {
   readonly eachKey?: string | undefined;
-  /** Without `eachKey`: the digests of all its items in a row, and the positions whose keys were sent. */
+  /** Without `eachKey`: the concatenated digests of all items, and the positions whose keys were sent. */
   readonly digests: string;
   readonly sent: readonly number[];
 }
@@ -26,7 +26,10 @@ const listOf = (digests: string): string[] =>
     digests.slice(at * DIGEST_LENGTH, (at + 1) * DIGEST_LENGTH),
   );
 
-/** `7` and `"7"` are one name, since a service may give an id as either. `undefined` if the item has none. */
+/**
+ * Returns an item's name, or `undefined` if it has none. `7` and `"7"` are the same name, since a service may
+ * return an id in either form.
+ */
 export function itemNameOf(item: EncodedValue, eachKey: string): string | undefined {
   const path = eachKey === '.' ? [] : eachKey.split('.');
   const value = valueAtSteps(JSON.parse(item), path);
@@ -36,7 +39,7 @@ export function itemNameOf(item: EncodedValue, eachKey: string): string | undefi
   return isName ? String(value).toWellFormed() : undefined;
 }
 
-/** The failure of a list in which an item has no name, or that of another. */
+/** Returns a failure if an item has no name, or if two items have the same name. */
 export function checkItemNames(
   path: string,
   items: readonly EncodedValue[],
@@ -62,7 +65,9 @@ export function checkItemNames(
   return undefined;
 }
 
-/** The list after a later attempt has sent keys too. A position beyond its end keeps its digest. */
+/**
+ * Merges the records of two attempts. Positions beyond the end of the later list keep their earlier digests.
+ */
 export const joinSentLists = (earlier: SentList | undefined, later: SentList): SentList =>
   earlier === undefined
     ? later
@@ -75,7 +80,7 @@ export const joinSentLists = (earlier: SentList | undefined, later: SentList): S
 const eachKeyText = (eachKey: string | undefined): string =>
   eachKey === undefined ? 'no "eachKey"' : `"eachKey": ${JSON.stringify(eachKey)}`;
 
-/** By digest, the first of the positions that have another item in `other`. */
+/** Among the positions at which the two lists differ, maps each digest in `own` to its first position. */
 function changedPlacesOf(own: readonly string[], other: readonly string[]): Map<string, number> {
   const places = new Map<string, number>();
   for (const [at, digest] of own.entries())
@@ -84,8 +89,9 @@ function changedPlacesOf(own: readonly string[], other: readonly string[]): Map<
 }
 
 /**
- * Fails if a key that was sent would go to another item, or its item would get another key.
- * @returns the positions whose key was sent, and whose item has only changed
+ * Fails if an idempotency key that was already sent would go to another item, or its item would get another
+ * key.
+ * @returns the positions whose key was sent, and whose item changed without moving
  */
 export function changesOfList(
   path: string,
@@ -117,7 +123,8 @@ export function changesOfList(
 }
 
 /**
- * A list as a checkpoint remembers it: the digests of its items in a row, or with `eachKey` of their names.
+ * A list as a checkpoint records it: the concatenated digests of its items or, with `eachKey`, of their
+ * names.
  */
 export type ListOutline = Pick<SentList, 'eachKey' | 'digests'>;
 
@@ -132,9 +139,9 @@ export const outlineOf = (
 });
 
 /**
- * The failure of a list in which one item would continue from the outcomes of another. A checkpoint knows an
- * item by its position.
- * @param begun the positions of which the checkpoint has outcomes
+ * Returns a failure if an item would continue from another item's saved outcomes. That can happen because a
+ * checkpoint identifies items by position.
+ * @param begun the positions for which the checkpoint has outcomes
  */
 export function checkMoves(
   path: string,

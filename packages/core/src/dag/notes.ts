@@ -1,7 +1,10 @@
 /**
- * Notes on a DAG's canvas. A note is an entry of the layout whose name is `#`, a number, a space and the text.
- * No node can have such a name, and whatever copies a layout keeps the notes, also in earlier releases.
- * A frame is a note with a second entry, `#`, its number and `:corner`. An earlier release shows it as a note.
+ * Notes on a DAG's canvas. A note is stored as a layout entry whose name is `#`, a number, a space and the
+ * text. No node can have such a name, and any code that copies a layout preserves the notes, even in earlier
+ * releases.
+ *
+ * A frame is a note with a second entry, named `#`, its number and `:corner`. Earlier releases show it as a
+ * note.
  */
 import type { NodePlace } from './dag.ts';
 
@@ -29,7 +32,9 @@ export const noteEntries = ({ id, text, x, y, corner }: Note): [string, NodePlac
   ...(corner === undefined ? [] : [[cornerName(id), corner] satisfies [string, NodePlace]]),
 ];
 
-/** The notes among a layout's entries. Of those with the same number, the later ones get a free one. */
+/**
+ * Extracts the notes from a layout. If two notes have the same number, the later note gets an unused number.
+ */
 export function notesIn(layout: Iterable<readonly [string, NodePlace]>): Note[] {
   const notes = new Map<number, Note>();
   const entries = new Map(layout);

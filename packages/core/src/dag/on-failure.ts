@@ -12,7 +12,7 @@ import type { SignatureOf } from './signature.ts';
 import { errorOfFailure } from './taken-edges.ts';
 import type { OnFailure } from './settings.ts';
 
-/** `args` has the value of `arguments`, which no parameter of an ES module can be called. */
+/** `args` is an alias of `arguments`, which is not a legal parameter name in an ES module. */
 const PORTS = ['error', 'arguments', 'args', 'results', 'requests', 'invocation'];
 
 /** The handler as a node, for `calleeOf` and for its signature. */
@@ -27,7 +27,7 @@ export const requestsPortOf = (
   onFailure &&
   signatureOf(handlerNodeOf(onFailure))?.parameters.find(({ name }) => name === 'requests');
 
-/** The field with the name that `rename` gives its handler. */
+/** A copy of `onFailure` whose handler name is mapped through `rename`. */
 export function withHandlerName(
   onFailure: OnFailure | undefined,
   rename: Readonly<Record<'function' | 'dag', (name: string) => string>>,
@@ -48,7 +48,7 @@ function checkWhenCondition(when: string): Failure | undefined {
   return { type: 'invalid-condition', detail, at };
 }
 
-/** The warning of a `when` that runs, but probably not as meant. */
+/** The warning for a `when` that is valid but probably a mistake. */
 export function warningOfWhen({ when = '' }: OnFailure = {}): string | undefined {
   const parsed = parseCondition(when);
   const warning = parsed.ok && 'warning' in parsed.condition ? parsed.condition.warning : undefined;
@@ -58,7 +58,7 @@ export function warningOfWhen({ when = '' }: OnFailure = {}): string | undefined
   );
 }
 
-/** The reason why the handler could never run; `undefined` if it can, or if there is none. */
+/** Explains why the handler could never run. Returns `undefined` if it can run, or if there is no handler. */
 export function checkHandler(
   onFailure: OnFailure | undefined,
   signatureOf: SignatureOf,
@@ -98,8 +98,9 @@ export const cancellationAfter = ({
 });
 
 /**
- * The end of a run that has failed while a shield held back its cancellation.
- * @param mayHaveCommitted its work may stand, and no handler must then undo it
+ * The final failure of a run that failed while a shield was delaying its cancellation.
+ * @param mayHaveCommitted whether the run's writes may have committed, in which case no handler must undo its
+ * work
  */
 export function withPendingCancellation(
   failure: Failure,
@@ -112,13 +113,16 @@ export function withPendingCancellation(
     : { ...failure, cancellationPending: true };
 }
 
-/** A cancellation names the run that has called `cloud.cancel`. */
+/** Adds the run that called `cloud.cancel` to the message of a cancellation. */
 export const withCanceller = (failure: Failure, caller: InvocationId | undefined): Failure =>
   failure.type === 'cancelled' && caller !== undefined
     ? { ...failure, detail: `${failure.detail} The run ${caller} called cloud.cancel.` }
     : failure;
 
-/** A run without an attempt was refused and starts no handler, unless it was ended from outside. */
+/**
+ * A run that failed before its first attempt counts as refused, unless it was cancelled or timed out. A
+ * refused run starts no handler.
+ */
 export const wasRefused = ({ type }: Failure, attempts: number): boolean =>
   attempts === 0 && type !== 'cancelled' && type !== 'timeout';
 
@@ -134,7 +138,10 @@ export interface FailedRun {
   readonly requests: EncodedValue;
 }
 
-/** A condition that orders any text and a number holds, since a clean-up must not be left out in silence. */
+/**
+ * If the condition orders a string against a number, it counts as true, so that cleanup is never silently
+ * skipped.
+ */
 function holds(when: string, error: unknown): boolean {
   const condition = conditionOf(when);
   if (!('expression' in condition)) return true;
@@ -147,7 +154,7 @@ const objectText = (members: Iterable<readonly [string, EncodedValue | undefined
 
 /**
  * The JSON text for each port that a handler may have; `undefined` if `when` does not hold. The port `event`
- * has four of them in one object, for a handler in the form of another platform.
+ * combines four of the values in one object, for handlers written for other platforms.
  */
 export function handlerValuesOf(
   { when }: OnFailure,

@@ -1,6 +1,6 @@
 /**
- * Resolves a DAG against the functions and sub-DAGs that are registered now. The server binds arguments by
- * the plan, and the scheduler places nodes by it.
+ * Resolves a DAG against the currently registered functions and sub-DAGs. The server uses the resulting plan
+ * to bind arguments, and the scheduler uses it to place nodes.
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
@@ -29,7 +29,7 @@ type FindDag = (name: DagName) => Dag | undefined;
 export interface PlannedSubDag {
   readonly dag: Dag;
   readonly plan: DagPlan;
-  /** An argument of the node goes to each of these that has its name. */
+  /** The sub-DAG's open ports. Each argument of the node goes to all ports with the same name. */
   readonly ports: readonly OpenPort[];
 }
 
@@ -63,7 +63,7 @@ const NO_EDGES: ReadonlySet<string> = new Set();
 
 /** Plans one DAG, and each sub-DAG once however many nodes run it. */
 class Planner {
-  /** All that was looked up, to tell later whether the plan is still current. */
+  /** Every definition that was looked up, so that we can check later whether the plan is still current. */
   readonly functions = new Map<FunctionName, FunctionDefinition>();
   readonly subDags = new Map<DagName, PlannedSubDag>();
   readonly #depths = new Map<DagPlan, number>();

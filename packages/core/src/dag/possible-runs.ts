@@ -1,6 +1,7 @@
 /**
- * All ways that a run of a DAG can go, as formulas over the outcomes of its nodes. They follow `takenEdges`
- * and `decideNode`. Any function may return anything, and may fail where an error edge catches that.
+ * Models all possible runs of a DAG as Boolean formulas over the outcomes of its nodes. The formulas mirror
+ * `takenEdges` and `decideNode`. Any function may return any value, and may fail if an error edge catches the
+ * failure.
  */
 import type { NodeId } from '../base/ids.ts';
 import { conditionFormulas } from './condition-formulas.ts';
@@ -12,17 +13,17 @@ import type { Expression } from './expression.ts';
 import { ALWAYS, type Formula, Formulas, NEVER } from './formulas.ts';
 import { isPortNeeded, type SignatureOf } from './signature.ts';
 
-/** The cost of reading a condition. */
+/** The work that each character of a condition charges to the limit of `Formulas`. */
 const ROWS_PER_CHARACTER = 4;
 
-/** A condition that does not parse, as a draft may have it, is one about a member of its own. */
+/** A draft may have a condition that does not parse. It is treated as a test of an independent value. */
 function expressionOf(when: string): Expression | 'else' | 'timeout' {
   const parsed = parseCondition(when);
   if (!parsed.ok) return { kind: 'path', names: [when] };
   return 'expression' in parsed.condition ? parsed.condition.expression : parsed.condition.about;
 }
 
-/** Edges into a node, of which one must be taken for it to run. */
+/** A group of incoming edges, at least one of which must be taken for the node to run. */
 export interface Need {
   /** A required edge, the alternatives without a parameter, the edges into one port, or all edges. */
   readonly kind: 'required' | 'after' | 'port' | 'any';
@@ -35,7 +36,10 @@ export class PossibleRuns {
   readonly #nodes: ReadonlyMap<NodeId, DagNode>;
   readonly #incoming: ReadonlyMap<NodeId, readonly DagEdge[]>;
   readonly #outgoing: ReadonlyMap<NodeId, readonly DagEdge[]>;
-  /** The nodes that have no formulas yet, the next one last. Most DAGs are asked about few of theirs. */
+  /**
+   * The nodes that have no formulas yet, in reverse order. They are computed lazily, since most are never
+   * needed.
+   */
   readonly #left: NodeId[];
   readonly #ends = new Map<NodeId, { readonly runs: Formula; readonly succeeds: Formula }>();
   readonly #taken = new Map<DagEdge, Formula>();
@@ -71,19 +75,19 @@ export class PossibleRuns {
     return this.#taken.get(edge) ?? NEVER;
   };
 
-  /** Whether no run takes both. False if that is too hard to tell. */
+  /** Whether no run takes both edges. False if the work limit was reached. */
   areExclusive(a: DagEdge, b: DagEdge): boolean {
     const both = this.formulas.and(this.taken(a), this.taken(b));
     return both === NEVER && !this.formulas.isExhausted;
   }
 
-  /** Whether the node is skipped without a value for this port. That of an unknown function is needed. */
+  /** Whether the node is skipped if this port gets no value. True if the node's function is unknown. */
   isNeeded(id: NodeId, port: string): boolean {
     const node = this.#nodes.get(id);
     return node !== undefined && (isPortNeeded(node, port, this.#signatureOf) ?? true);
   }
 
-  /** The node runs exactly if all of these are met. None is empty. */
+  /** The node runs if and only if all of these needs are met. Each need has at least one edge. */
   needsOf(node: NodeId, incoming = this.edgesInto(node)): readonly Need[] {
     const needs: readonly Need[] = [
       ...incoming.flatMap((edge) =>

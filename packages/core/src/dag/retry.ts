@@ -9,11 +9,14 @@ import { evaluate } from './expression.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 import { errorOfFailure, isUncaught } from './taken-edges.ts';
 
-/** The share by which a pause varies, so that runs that failed together do not retry together. */
+/**
+ * The fraction by which a pause varies at random, so that runs that failed together do not retry together.
+ */
 const JITTER = 0.2;
 
 /**
- * Fails with `invalid-condition`, which nothing catches.
+ * Whether a failed call is retried. If `when` cannot be evaluated, it returns an `invalid-condition` failure,
+ * which cannot be caught.
  * @param retry the number of the retry that would follow, from 1
  */
 export function isRetried(

@@ -9,8 +9,9 @@ import { errorOfFailure } from './taken-edges.ts';
 const TYPE = 'too-many-rounds';
 
 /**
- * Error edges ask for its name, so the last round's error gives only its words and `code`, and is the cause.
- * @param last the failure of the last round, if that has failed
+ * Error edges match on the name `too-many-rounds`, so the last round's error cannot replace this error. It
+ * supplies its message and `code`, and becomes the cause.
+ * @param last the failure of the last round, if it failed
  */
 export function tooManyRounds(path: string, repeat: Repeat, last: Failure | undefined): Failure {
   const { while: when, max = FLOW_LIMITS.roundsDefault } = repeat;

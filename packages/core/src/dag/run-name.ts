@@ -1,5 +1,5 @@
 /**
- * The name of a run (docs/guides/run-names.md), and the address that it gives.
+ * Run names (docs/guides/run-names.md), and the addresses that refer to runs by name.
  */
 import type { DagName } from '../base/ids.ts';
 
@@ -12,8 +12,9 @@ export interface RunAddress {
 }
 
 /**
- * `undefined` for a value that is no name. 7 from a body and "7" from a query are the same order. A number
- * beyond 2^53 has lost digits, and would stand for its neighbours too.
+ * Converts a value to a run name, or returns `undefined` if it cannot be one. 7 from a body and "7" from a
+ * query give the same name. A number above 2^53 is refused, because it has lost digits and would match its
+ * neighbors too.
  */
 export function runNameOf(value: unknown): string | undefined {
   if (typeof value === 'number')

@@ -1,6 +1,6 @@
 /**
- * The settings of functions and DAGs in one table, and those of triggers in another. Code that copies,
- * compares or shows a definition takes them from here, so that it cannot drop one.
+ * One table of the settings of functions and DAGs, and one of the settings of triggers. Code that copies,
+ * compares or displays a definition iterates over these tables, so that it cannot miss a setting.
  */
 import type { DagName, FunctionName, NodeId } from '../base/ids.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
@@ -14,7 +14,7 @@ export interface Objective {
   readonly rate?: number | undefined;
 }
 
-/** The function or the DAG that starts when a run has failed or was cancelled. It names exactly one. */
+/** The handler that starts when a run fails or is cancelled. Exactly one of `function` and `dag` is set. */
 export interface OnFailure {
   readonly function?: FunctionName | undefined;
   readonly dag?: DagName | undefined;
@@ -24,7 +24,7 @@ export interface OnFailure {
 
 /** An entry of `limits`. It has `concurrent`, or `runs` with `perMs`. */
 export interface RunLimit {
-  /** A dotted path into the arguments. Each value there has its own count. */
+  /** A dotted path into the arguments. The limit applies separately to each value at that path. */
   readonly key?: string | undefined;
   readonly concurrent?: number | undefined;
   readonly whileSuspended?: boolean | undefined;
@@ -32,38 +32,42 @@ export interface RunLimit {
   readonly perMs?: number | undefined;
 }
 
-/** Those that both functions and DAGs have. */
+/** The settings that both functions and DAGs have. */
 export interface SharedSettings {
   /** Chooses the defaults of editions.ts. */
   readonly edition?: number | undefined;
   readonly objective?: Objective | undefined;
   readonly onFailure?: OnFailure | undefined;
   readonly limits?: RunLimit[] | undefined;
-  /** Holds for the runs whose target it is. */
+  /** Applies to the runs that are started on this function or DAG. */
   readonly onMismatch?: MismatchRule | undefined;
   /** A dotted path into the arguments. The value there is the name of a run. */
   readonly runName?: string | undefined;
 }
 
-/** `own`: the author chooses a function's idempotency keys. `drawn`: a package draws one for each request. */
+/**
+ * Where a function's idempotency keys come from. `own`: the author chooses them. `drawn`: a package generates
+ * a random key for each request.
+ */
 export const keyOrigins = ['own', 'drawn'] as const;
 
 export interface DagSettings extends SharedSettings {
   /**
-   * The sinks of which the one that has succeeded gives an endpoint's response. With none or several, the
-   * run's result is data. If absent, any only result may describe a response.
+   * The sinks that can supply an endpoint's response. If exactly one of them succeeds, its result is the
+   * response. Otherwise the run's result is plain data. If absent, a run's only result may describe a
+   * response.
    */
   readonly respondWith?: NodeId[] | undefined;
 }
 
 export interface FunctionSettings extends SharedSettings {
-  /** It runs only on a machine that has all these labels. Never empty. */
+  /** The function runs only on machines that have all these labels. Never an empty list. */
   readonly needs?: readonly string[] | undefined;
   /** `fetch` resolves at the headers of a response of any type, whose body then streams. */
   readonly streamFetch?: boolean | undefined;
-  /** Tells whether equal requests under two keys are two things, or one. */
+  /** Determines whether identical requests with different keys are separate operations or duplicates. */
   readonly idempotencyKeys?: (typeof keyOrigins)[number] | undefined;
-  /** Each machine that can run this Python function keeps so many instances of it loaded. */
+  /** The number of loaded instances that each machine keeps, if it can run this Python function. */
   readonly keepWarm?: number | undefined;
   readonly annotations?: AnnotationRule | undefined;
   /** As in `PythonPackages`. */
@@ -84,15 +88,17 @@ export type SettingName = keyof FunctionSettings | keyof DagSettings;
 interface Setting {
   /** Begins the setting's line in a comparison of versions. A list has a line for each entry. */
   readonly label: string;
-  /** The contract version that added it. An older client's save keeps the stored value. */
+  /**
+   * The contract version that added the setting. When an older client saves, the stored value is preserved.
+   */
   readonly since: number;
-  /** The order of the list's entries means nothing. */
+  /** The order of the list's entries does not matter. */
   readonly isUnordered?: true;
-  /** The list is one value, which means something even if it is empty. */
+  /** The list is treated as a single value, and an empty list differs from an absent one. */
   readonly isWhole?: true;
 }
 
-/** In the order of an export. */
+/** The settings are listed in the order in which they are exported. */
 export const settingTable: Readonly<Record<SettingName, Setting>> = {
   edition: { label: 'edition', since: 22 },
   runName: { label: 'run name', since: 23 },
@@ -117,7 +123,10 @@ export const triggerSettingTable: Readonly<Record<keyof TriggerSettings, Pick<Se
     decodeCharset: { since: 22 },
   };
 
-/** The settings that a trigger states. An empty `open` is one of them: it closes ports without an edition. */
+/**
+ * The settings that a trigger sets explicitly. An empty `open` counts, because it closes ports even without
+ * an edition.
+ */
 export const triggerSettingsOf = (trigger: TriggerSettings): TriggerSettings =>
   Object.fromEntries(
     Object.entries(trigger).filter(
@@ -155,7 +164,7 @@ export function sortedSettingsOf<T extends AnySettings>(definition: T) {
   return settings;
 }
 
-/** Equal for equal settings. */
+/** A canonical string that is the same for equal settings. */
 export const settingsTextOf = (definition: AnySettings): string =>
   canonicalJson(sortedSettingsOf(definition));
 

@@ -59,21 +59,23 @@ export function openPorts(dag: DagShape, signatureOf: SignatureOf): readonly Ope
   });
 }
 
-/** One value fills all open ports of its name, so it is required if one of them is. */
+/** One argument fills all open ports with its name, so it is required if any of those ports is required. */
 export const parametersOfPorts = (ports: readonly OpenPort[]): readonly Parameter[] =>
   Array.from(
     Map.groupBy(ports, (port) => port.name),
     ([name, alike]) => ({ name, required: alike.some((port) => port.required) }),
   );
 
-/** The answer remembers each sub-DAG, so it holds only until a definition changes. */
+/**
+ * The returned function caches the signatures of sub-DAGs, so it is valid only until a definition changes.
+ */
 export function signaturesOf(functionOf: FunctionOf, dagOf: DagOf = NO_DAGS): SignatureOf {
   const known = new Map<DagName, Signature | undefined>();
   const at = (node: DagNode, depth: number): Signature | undefined => {
     if (node.wait !== undefined) return WAIT_SIGNATURE;
     if (node.dag === undefined) return functionOf(node.function);
     if (known.has(node.dag) || depth >= FLOW_LIMITS.nestingMax) return known.get(node.dag);
-    // A DAG that contains itself finds this entry.
+    // This entry stops the recursion if a DAG contains itself.
     known.set(node.dag, undefined);
     const dag = dagOf(node.dag);
     const ports = dag && openPorts(dag, (inner) => at(inner, depth + 1));

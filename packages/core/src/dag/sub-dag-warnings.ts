@@ -1,6 +1,6 @@
 /**
- * Finds the nodes whose sub-DAG does not do what they suggest: its timeout leaves its waits out, or its
- * result changes its shape from run to run (docs/reference/flows.md#warnings).
+ * Finds sub-DAG nodes with surprising behavior: the node's timeout does not count the sub-DAG's waits, or the
+ * shape of its result varies between runs (docs/reference/flows.md#warnings).
  */
 import type { DagName, NodeId } from '../base/ids.ts';
 import { isErrorEdge } from './condition.ts';
@@ -12,7 +12,9 @@ import { PossibleRuns } from './possible-runs.ts';
 import type { DagOf, SignatureOf } from './signature.ts';
 import { hasWaits } from './waits.ts';
 
-/** Whether exactly one sink succeeds in some runs, and several in others. True if too hard to tell. */
+/**
+ * Whether exactly one sink succeeds in some runs, and several in others. True if the work limit was reached.
+ */
 function hasTwoShapes(dag: DagShape, signatureOf: SignatureOf): boolean {
   const sinks = sinksOf(dag);
   if (sinks.length < 2) return false;
@@ -52,7 +54,7 @@ export const subDagTraitsOf = (
   varyingSinks: hasTwoShapes(dag, signatureOf) ? sinksOf(dag) : undefined,
 });
 
-/** @param traitsOf `undefined` for a sub-DAG that is not asked about */
+/** @param traitsOf returns `undefined` for a sub-DAG that should not be checked */
 export function subDagWarningsOf(
   { nodes, edges }: DagShape,
   traitsOf: (name: DagName) => SubDagTraits | undefined,

@@ -26,7 +26,7 @@ export function withSubDags<T extends Nodes>(
 ): ReadonlyMap<DagName, T> {
   const ordered = new Map<DagName, T>();
   const entered = new Set<DagName>();
-  // A list in place of recursion, because a bundle may hold a chain of any length.
+  // Uses an explicit stack instead of recursion, because a bundle may contain a chain of any length.
   const steps: { readonly name: DagName; readonly finishes?: T }[] = Array.from(names, (name) => ({
     name,
   })).toReversed();
@@ -42,7 +42,10 @@ export function withSubDags<T extends Nodes>(
   return ordered;
 }
 
-/** The DAGs through which `name` would contain itself, beginning with it; `undefined` if it does not. */
+/**
+ * The chain of DAGs through which `name` would contain itself, starting with `name`; `undefined` if there is
+ * none.
+ */
 export function nestingCycle(
   name: DagName,
   body: Nodes,

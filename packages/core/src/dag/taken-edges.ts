@@ -30,8 +30,8 @@ export const errorOfFailure = ({ type, detail, node, error, hasCommitted }: Fail
 const OF_REQUEST = new Set<string | undefined>(['missing-in-request', 'unfit-in-request']);
 
 /**
- * Whether the failure is the run's, so that no retry and no error edge catches it. That is a mistake in a
- * condition, or a field of the request that a block refuses
+ * Whether the failure ends the whole run, bypassing retries and error edges. This applies to an invalid
+ * condition, and to a request field that a block refuses
  * (docs/reference/blocks.md#a-request-that-does-not-fit).
  */
 export const isUncaught = ({ type, error }: Failure): boolean =>
@@ -61,7 +61,7 @@ export function takenEdges<Edge extends DagEdge>(
     const condition = conditionOf(text);
     return 'expression' in condition ? evaluate(condition, subject) : succeed(undefined);
   };
-  // Thousands of edges may carry one large part.
+  // Memoize the JSON text, because thousands of edges may carry the same large value.
   let texts: Map<unknown, EncodedValue | undefined> | undefined;
   const textOf = (part: unknown): EncodedValue | undefined => {
     texts ??= new Map();
@@ -92,7 +92,7 @@ export function takenEdges<Edge extends DagEdge>(
   return succeed(taken);
 }
 
-/** Whether the `while` of rounds holds. It means what it means on an edge. */
+/** Whether the `while` condition of `repeat` holds. It is evaluated like the condition of an edge. */
 export function holdsOf(when: string, outcome: NodeOutcome): Result<boolean> {
   const taken = takenEdges([{ from: '', to: '', when }], outcome);
   return taken.ok ? succeed(taken.value.size > 0) : taken;

@@ -25,8 +25,8 @@ type Place = { readonly edge: number } | { readonly node: NodeId };
 type Field = 'when' | 'value' | 'while';
 
 /**
- * Every problem, in the order of nodes and edges, cycles of edges last. Never throws, whatever the body
- * holds. A body without a name cannot be found to contain itself.
+ * Returns every problem, in the order of nodes and edges, with edge cycles last. Never throws, whatever the
+ * body contains. The check that a DAG does not contain itself needs the body's `name`.
  */
 export function validateDag(
   body: Body,
@@ -59,8 +59,8 @@ const conditionsIn = ({ nodes, edges }: DagShape): readonly (string | undefined)
 ];
 
 /**
- * The conditions that run, but probably not as meant. They do not keep a DAG from being saved.
- * @param stored the conditions of this DAG are passed over
+ * Finds conditions that are valid but probably mistakes. They do not prevent saving the DAG.
+ * @param stored conditions that already appear in this DAG are skipped
  */
 export function findConditionWarnings(
   { nodes, edges }: DagShape,
@@ -127,7 +127,8 @@ function calleeProblems(node: DagNode, signatureOf: SignatureOf): readonly DagPr
 }
 
 /**
- * @param about the outcome that is there when the text is evaluated; `any` also allows `else` and `timeout`
+ * @param about which of `result` and `error` exists when the text is evaluated; `any` also allows `else` and
+ * `timeout`
  */
 function conditionProblems(
   place: Place,
@@ -160,7 +161,7 @@ function edgeConditionProblems(edge: DagEdge, index: number): readonly DagProble
 function edgeProblems(body: DagShape, signatureOf: SignatureOf): readonly DagProblem[] {
   const problems: DagProblem[] = [];
   const nodes = new Map(body.nodes.map((node) => [node.id, node]));
-  // With conditions, branches join in one parameter.
+  // If the DAG has conditions, several branches may lead into the same parameter.
   const mayJoin = body.edges.some(({ when }) => when !== undefined);
   const bindings = new Map<string, number>();
   for (const [edge, fields] of body.edges.entries()) {
@@ -195,7 +196,7 @@ export function describeDagProblem(problem: DagProblem): string {
   return `${wrong}; ${remedy}.`;
 }
 
-/** The problem of a condition, without the terms of the DAG's JSON. */
+/** Describes an invalid condition without mentioning the fields of the DAG's JSON. */
 export function describeCondition({ edges }: DagShape, problem: DagProblem): string {
   if (problem.type !== 'invalid-condition') return describeDagProblem(problem);
   const edge = 'edge' in problem ? edges[problem.edge] : undefined;

@@ -1,6 +1,6 @@
 /**
- * The answers that a form offers for a wait. Unless the wait declares them, they follow from the edges behind
- * it: which parts of its result those look at, and as what.
+ * Determines which answers a form offers for a wait. Unless the wait declares them, they are inferred from
+ * its outgoing edges: which parts of the result the edges use, and with which types.
  */
 import { conditionOf, isTimeoutEdge } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
@@ -17,19 +17,21 @@ export interface AskedValue {
   /** The members that lead to it from the result; empty for the result itself. */
   readonly path: readonly string[];
   readonly kind: (typeof KINDS)[number];
-  /** The texts that it is compared with. */
+  /** The strings that the value is compared with. */
   readonly choices: readonly string[];
-  /** A boolean that is only tested, and not compared. Any other text than the empty one holds for it. */
+  /** The value is only tested for truthiness, never compared. Any non-empty string would count as true. */
   readonly isTruth?: boolean;
-  /** A condition tests it without a comparison, whatever its kind. */
+  /** Some condition tests the value for truthiness, whatever its kind. */
   readonly isTested?: boolean;
 }
 
 export interface WaitAnswers {
   readonly declared?: DeclaredAnswer;
-  /** No path begins with another. */
+  /** The values to ask for. No path is a prefix of another. */
   readonly asked: readonly AskedValue[];
-  /** Set if one boolean decides all conditions. `isTimeoutNo`: a timeout takes the edges of `false`. */
+  /**
+   * Set if one boolean decides all conditions. With `isTimeoutNo`, a timeout takes the same edges as `false`.
+   */
   readonly yesNo?: { readonly path: AskedValue['path']; readonly isTimeoutNo: boolean } | undefined;
 }
 
@@ -42,7 +44,7 @@ function useOf(
   choices: readonly string[] = [],
 ): Use[] {
   const [root, ...path] = names;
-  // No field of a form stands for an item or a length.
+  // A form has no fields for array elements or `length`, so the path is cut there.
   const end = path.findIndex((name) => /^(?:\d+|length)$/u.test(name));
   if (root !== 'result') return [];
   return [
@@ -82,7 +84,10 @@ function usesIn(text: string, as: 'truth' | 'carried'): Use[] {
 export const namesField = (when: string): boolean =>
   usesIn(when, 'truth').some(({ path, kind }) => path.length > 0 || kind === 'carried');
 
-/** A part that is tested and also travels, such as a comment, is only tested for being there. */
+/**
+ * A value that is both tested and carried along an edge, such as a comment, is not a boolean. The test only
+ * checks that it is present.
+ */
 function askedOf(uses: readonly Use[]): AskedValue {
   const kinds = new Set(uses.map(({ kind }) => kind));
   const isTruth = kinds.has('truth') && !kinds.has('carried') && !kinds.has('boolean');
@@ -145,11 +150,14 @@ function holds(when: string, result: unknown): boolean {
 
 export type NamedDag = DagShape & Pick<Dag, 'name'>;
 
-/** The result of a sub-DAG's only sink is that of its node, so the edges behind that node read it too. */
+/**
+ * Collects the edges that read a wait's result. The result of a sub-DAG's only sink is also the result of the
+ * sub-DAG's node, so that node's outgoing edges are included.
+ */
 function readersOf(levels: readonly (readonly [DagShape, DagNode])[]): readonly Reader[] {
   const readers: Reader[] = [];
   for (const [dag, { id, each, repeat }] of levels.toReversed()) {
-    // The edges behind a list see all its results.
+    // The outgoing edges of a list node see the list of all results, not a single answer.
     if (each !== undefined) break;
     if (repeat !== undefined) readers.push({ when: repeat.while });
     readers.push(...dag.edges.filter(({ from }) => from === id));
@@ -159,7 +167,8 @@ function readersOf(levels: readonly (readonly [DagShape, DagNode])[]): readonly 
 }
 
 /**
- * The wait at this path, and its answers. A pause, and a path that names no wait, ask for nothing.
+ * Returns the wait at this path and its answers. A pause between rounds has no answers, nor has a path that
+ * is not a wait.
  * @param dags a validated DAG, followed by its sub-DAGs
  */
 export function waitAnswersOf(

@@ -1,5 +1,5 @@
 /**
- * The answers of a wait that fit on buttons, and the nodes that run after each.
+ * Lists the answers of a wait that can be shown as buttons, and predicts which nodes run after each answer.
  */
 import type { NodeId } from '../base/ids.ts';
 import { conditionOf, isTimeoutEdge } from './condition.ts';
@@ -52,7 +52,7 @@ function buttonsOf({ asked, yesNo }: WaitAnswers) {
   };
 }
 
-/** `undefined` for an edge whose node has not ended, or whose condition needs a result of the future. */
+/** Whether each edge is taken; `undefined` if that depends on a node that has not ended yet. */
 type Taken = Map<DagEdge, boolean | undefined>;
 
 function decideEdges(taken: Taken, edges: readonly DagEdge[], outcome: NodeOutcome): void {
@@ -60,7 +60,10 @@ function decideEdges(taken: Taken, edges: readonly DagEdge[], outcome: NodeOutco
   for (const edge of edges) taken.set(edge, decided.ok ? decided.value.has(edge) : undefined);
 }
 
-/** More taken edges never skip a node, so the two extremes of the unknown ones bound its decision. */
+/**
+ * Taking more edges never causes a node to be skipped. So it is enough to try two cases: none of the
+ * undecided edges is taken, and all of them are.
+ */
 function dispositionOf(
   incoming: readonly DagEdge[],
   taken: Taken,
@@ -104,7 +107,7 @@ function consequenceOf(
       taken,
       (port) => whole && isPortNeeded(whole, port, signatureOf),
     );
-    // A handler of failures is no consequence of an answer, only of a timeout that fails the wait.
+    // Error handlers are not listed as consequences of an answer, only of a timeout that fails the wait.
     if (
       incoming.some(
         (edge) =>
@@ -124,12 +127,12 @@ function consequenceOf(
 }
 
 /**
- * Consequences are those in the wait's own DAG. A wait with items or rounds has none: one answer does not
- * decide its edges.
+ * Only consequences within the wait's own DAG are reported. A wait with items or rounds reports none, because
+ * a single answer does not decide its edges.
  * @param dags a validated DAG, followed by its sub-DAGs
- * @param outcomeAt by path, the outcome of a call that has ended
- * @param question its JSON text
- * @param functionOf the run's functions. Without them it is not known which ports a node needs
+ * @param outcomeAt returns the outcome of the finished call at a path
+ * @param question the wait's question, as JSON text
+ * @param functionOf the run's functions, which determine the ports that each node needs
  */
 export function waitChoicesOf(
   dags: readonly NamedDag[],

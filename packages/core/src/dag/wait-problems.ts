@@ -1,5 +1,6 @@
 /**
- * The refusals and warnings of saving for the conditions behind a wait (docs/guides/waits.md#answers).
+ * Checks the conditions on a wait's result when a DAG is saved, and reports errors and warnings
+ * (docs/guides/waits.md#answers).
  */
 import { isTimeoutEdge, parseCondition } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
@@ -78,8 +79,8 @@ export function waitProblems(dag: DagShape, dagOf: DagOf): readonly DagProblem[]
 }
 
 /**
- * The waits without an `answer` whose timeout passes for one: its `null` takes an edge that asks about a
- * field.
+ * Warns about waits without an `answer` whose timeout would be mistaken for an answer: the `null` result
+ * takes an edge whose condition tests a field.
  * @param dag is valid
  */
 export function timeoutWarningsOf(dag: DagShape, dagOf: DagOf): readonly NodeWarning[] {

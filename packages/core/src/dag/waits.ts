@@ -10,7 +10,7 @@ import { dagsCalledBy, withSubDags } from './sub-dags.ts';
 type Nodes = Pick<DagShape, 'nodes'>;
 type NodesOf = (name: DagName) => Nodes | undefined;
 
-/** Ends the path of the wait before a round, as in `settle[3]:pause`. */
+/** The suffix of the path of the pause before a round, as in `settle[3]:pause`. */
 export const PAUSE = ':pause';
 
 /** An entry of a wait's `cors.origins`. Sandboxed frames and local files send `null`. */
@@ -55,7 +55,7 @@ function callsMaxOf({ each, repeat }: DagNode): number {
 const isOneCall = ({ node, index }: NonNullable<ReturnType<typeof nodeAtPath>>): boolean =>
   index !== undefined || callsMaxOf(node) === 0;
 
-/** Whether a run of the DAG may come to wait under this path. */
+/** Whether a run of the DAG can ever wait at this path. */
 export function isWaitPath(dag: Nodes, path: string, dagOf: NodesOf): boolean {
   const isPause = path.endsWith(PAUSE);
   const found = nodeAtPath(dag, isPause ? path.slice(0, -PAUSE.length) : path, dagOf);
@@ -64,7 +64,7 @@ export function isWaitPath(dag: Nodes, path: string, dagOf: NodesOf): boolean {
   return found.node.wait !== undefined && isOneCall(found);
 }
 
-/** Whether the path is that of a wait in a loop, and leaves out the round of at least one loop. */
+/** Whether the path names a wait inside a loop, but omits the round index of at least one loop. */
 export function isRoundlessPath(dag: Nodes, path: string, dagOf: NodesOf): boolean {
   let first = '';
   for (const part of path.split('/')) {

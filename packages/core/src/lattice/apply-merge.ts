@@ -1,5 +1,5 @@
 /**
- * `cloud.merge`: an operand becomes the capsule that has to be joined into the key.
+ * Implements `cloud.merge`: converts an operand into the capsule to join into the key.
  */
 import type { WriterId } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';
@@ -42,9 +42,9 @@ export function applyMerge(
 }
 
 /**
- * A dot implies its writer's earlier dots, so a merge is a delta whose base is the previous one [LAT6]. A
- * counter needs none: a share includes the earlier merges.
- * @param held has all committed merges of the writer
+ * Marks a merge as a delta based on the writer's previous merge, because a dot implies its writer's earlier
+ * dots [LAT6]. A counter needs no base, since a share already includes the earlier merges.
+ * @param held must contain all committed merges of the writer
  */
 export function afterEarlierMerges(
   merged: Capsule,
@@ -78,8 +78,9 @@ function mergedInto(held: Capsule | undefined, operand: MergeOperand, by: MergeS
 }
 
 /**
- * A writer's share of a counter before its next merge. It follows from the session's own write and the cached
- * version alone: whoever remembered it elsewhere would bring a dropped addition back.
+ * A writer's share of a counter before its next merge. It is derived only from the session's own write and
+ * the cached version. A share that was remembered anywhere else could bring back an addition that was rolled
+ * back.
  */
 export function shareBefore(
   writer: WriterId,

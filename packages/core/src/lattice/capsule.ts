@@ -36,11 +36,11 @@ export interface RegisterWrite {
   readonly expiresAtMs?: number | undefined;
 }
 
-/** The remains of other kinds of lattice that the key held earlier. */
+/** Tombstones of the other lattice kinds that the key held earlier. */
 interface AfterDelete {
   /**
-   * One deleted capsule for each earlier kind; omitted if there is none. Joins go kind by kind, so a late
-   * write of an earlier kind still meets the delete that removed it.
+   * One deleted capsule for each earlier kind; omitted if there is none. Each kind is joined separately, so a
+   * late write of an earlier kind is still joined with the delete that removed it.
    */
   readonly tombstones?: readonly Capsule[] | undefined;
 }
@@ -61,7 +61,9 @@ export interface MergedMetadata {
   readonly epoch: HybridTimestamp;
   readonly clock: VectorClock;
   readonly dependencies: Dependencies;
-  /** Only in a delta (`delta.ts`): the merges that this clock counts may be missing. Never empty. */
+  /**
+   * Set only in a delta (`delta.ts`). The capsule may lack the merges that this clock counts. Never empty.
+   */
   readonly base?: VectorClock | undefined;
 }
 
@@ -83,8 +85,8 @@ export interface SetCapsule extends MergedMetadata, AfterDelete {
   readonly kind: 'set';
   readonly elements: ReadonlySet<EncodedValue>;
   /**
-   * The set has not grown since a release before storage format 6 saved it. It keeps the entity tag of that
-   * release, which clients and the history hold.
+   * The set was saved before storage format 6 and has not grown since. It keeps its old entity tag, because
+   * clients and the history still hold that tag.
    */
   readonly hasFormerTag?: boolean | undefined;
 }

@@ -66,9 +66,9 @@ function tombstone(held: Capsule | undefined, by: DeletionStamp): Capsule {
 }
 
 /**
- * Refuses a merge that was made without knowing of a delete: the join would silently absorb it, although
- * it commits later. The scheduler then has the merge made again.
- * @param after the key with `incoming` joined in
+ * Refuses a merge that was made without seeing a delete. The join would silently discard the merge, even
+ * though it commits after the delete. The scheduler then has the merge redone.
+ * @param after the key's state after `incoming` is joined in
  */
 export function lateMergeFailure(key: Key, incoming: Capsule, after: Capsule): Failure | undefined {
   if (incoming.kind === 'register' || isDeleted(incoming)) return undefined;

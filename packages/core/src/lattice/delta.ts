@@ -1,7 +1,7 @@
 /**
- * Deltas: capsules that leave out what their receiver has already (docs/internals/protocol.md#deltas). A
- * delta contains the merges that its clock counts beyond its `base`. Deltas join with each other and with
- * whole values, and a join is whole once nothing is missing in it.
+ * Deltas: capsules that omit what their receiver already has (docs/internals/protocol.md#deltas). A delta
+ * contains the merges between its `base` and its clock. Deltas can be joined with each other and with whole
+ * values. The result is a whole value once no merges are missing from it.
  */
 import { countOf, EMPTY_CLOCK, type VectorClock } from '../clock/vector-clock.ts';
 import { entriesBeyond } from '../collections/layered-map.ts';
@@ -28,8 +28,9 @@ function mergedPartOf(
 }
 
 /**
- * Whether `incoming` is a delta whose join with the whole value `held` would count merges that it lacks. Such
- * a join must be neither served nor saved: the receiver needs the whole value.
+ * Whether `incoming` is a delta whose base is not covered by the whole value `held`. The clock of their join
+ * would count merges that the join does not contain, so it must not be served or saved. The receiver needs
+ * the whole value instead.
  */
 export function lacksBase(held: CapsuleOrAbsent | undefined, incoming: Capsule): boolean {
   if (!isDelta(incoming)) return false;
@@ -42,9 +43,9 @@ export function lacksBase(held: CapsuleOrAbsent | undefined, incoming: Capsule):
 }
 
 /**
- * The delta from a whole set or map to a later version of it, with that version's metadata. Between a version
- * and itself it has no members, and tells only whether its receiver is up to date.
- * @returns `undefined` for other kinds, which are small, and across a delete
+ * The delta from a whole set or map to a later version, with the later version's metadata. If both versions
+ * are equal, the delta is empty, and serves only to check that its receiver is up to date.
+ * @returns `undefined` for other kinds, which are small, and if a delete lies between the versions
  */
 export function deltaSince(
   before: CapsuleOrAbsent | undefined,
@@ -70,20 +71,20 @@ function withEachDelta(capsule: Capsule, change: (delta: Delta) => Capsule): Cap
   return tombstones === undefined ? changed : { ...changed, tombstones };
 }
 
-/** Declares a delta whole. Only for a receiver that has every merge that exists. */
+/** Marks a delta as a whole value. Use this only if the receiver has every merge that exists. */
 export const withoutBase = (capsule: Capsule): Capsule =>
   withEachDelta(capsule, ({ base: _base, ...whole }) => whole);
 
 /**
- * Makes the join of `held` and a delta fit to be served, although `held` lacks the base: its clock no longer
- * counts the writers of which it has only some merges.
+ * Makes the join of `held` and a delta safe to serve even though `held` lacks the delta's base. For each
+ * writer in the base, the clock is lowered to the count in `held`, so that it does not claim missing merges.
  */
 export const withoutGaps = (joined: Capsule, held: CapsuleOrAbsent): Capsule =>
   withEachDelta(joined, (delta) => {
     const { base, ...whole } = delta;
     const counted = mergedPartOf(held, delta)?.clock ?? EMPTY_CLOCK;
     const clock = new Map(delta.clock);
-    // An entry of 0 stays: a collection with an empty clock would count as never written.
+    // Keep entries of 0, because a collection with an empty clock would count as never written.
     for (const writer of base.keys()) clock.set(writer, countOf(counted, writer));
     return { ...whole, clock };
   });

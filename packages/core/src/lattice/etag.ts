@@ -9,7 +9,9 @@ import type { Capsule, CounterCapsule, MapField, SetCapsule } from './capsule.ts
 import { withoutExpiry } from './register-capsule.ts';
 import { hashOfText } from '../text/hash-of-text.ts';
 
-/** Limits of what the former tag of a set covers. A larger set was tagged by its size. */
+/**
+ * Limits of the old tag algorithm for sets (see `hasFormerTag`). A larger set was tagged by its size alone.
+ */
 const FORMER_ELEMENTS_MAX = 256;
 const FORMER_LENGTH_MAX = 256;
 const MODULUS = 2 ** 48;
@@ -31,8 +33,8 @@ function totalsOf({ shares }: CounterCapsule): string {
 }
 
 /**
- * Mixes the bits once more: without that, the sums for `11, 22` and `12, 21` are equal. The result has 30
- * bits, so the sum of eight million is still exact, and the same in any order.
+ * Mixes the bits again, because otherwise the sums for `11, 22` and `12, 21` would be equal. The result has
+ * 30 bits, so a sum of eight million hashes is still exact, and independent of order.
  */
 function hashOfElement(element: string): number {
   let bits = hashOfText(element) >>> 0;
@@ -43,7 +45,9 @@ function hashOfElement(element: string): number {
 
 const hashOfElements = setSum(hashOfElement);
 
-/** Covers the whole content: after a restore, a set can reach a size again with other elements. */
+/**
+ * Hashes the whole content, because after a restore a set can reach the same size with different elements.
+ */
 const stateOfSet = ({ elements }: SetCapsule): string =>
   `${elements.size} ${hashOfElements(elements)}`;
 
@@ -81,12 +85,12 @@ const digitsOf = (bits: number): string => bits.toString(36).padStart(5, '0');
 const tagOf = (hash: number): string =>
   digitsOf(Math.floor(hash / 2 ** 24)) + digitsOf(hash % 2 ** 24);
 
-/** Ten letters and digits that name a text by its content. */
+/** A content hash of a string, as ten letters and digits. */
 export const tagOfText = (text: string): string => tagOf(hashOfText(text));
 
 /**
- * Ten letters and digits. The tombstone of an expiry does not count beside a write, which so keeps the tag
- * that its writer was given.
+ * The entity tag, as ten letters and digits. An expiry's tombstone is ignored if there is another write, so
+ * that this write keeps the tag that was returned to its writer.
  */
 export function etagOf(capsule: Capsule): string {
   const hash =

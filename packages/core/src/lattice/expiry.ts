@@ -36,16 +36,16 @@ export const valueExpiryMs = (capsule: Capsule): number | undefined =>
 const isDue = ({ expiresAtMs = Infinity }: RegisterWrite, nowMs: number): boolean =>
   expiresAtMs <= nowMs;
 
-/** Whether the key has a value only because its expiry has not been carried out yet. */
+/** Whether all of the key's values have expired, but its owner has not deleted them yet. */
 export const isOverdue = (capsule: Capsule, nowMs: number): boolean =>
   nextExpiryMs(capsule) <= nowMs && siblingsOf(capsule).every((write) => isDue(write, nowMs));
 
 /**
- * The tombstone for the writes that are due; `undefined` if none is. Its context is their clock and no
- * more, so it replaces only what they had replaced, and any other write survives it, however late that
- * arrives. An LWW tombstone could not promise this: no timestamp is sure to be free just above a write's.
- *
- * @param held the key at its owner, pending writes included. Nobody else may issue the next dot.
+ * The tombstone for the writes that have expired; `undefined` if none has. Its context is exactly their
+ * clock, so it replaces only those writes and what they had replaced. Any other write survives, however late
+ * it arrives. An LWW tombstone could not guarantee this, because the timestamp just above the expired write's
+ * might already be in use.
+ * @param held the key's state at its owner, including pending writes. Only the owner may issue the next dot.
  */
 export function expiryTombstone(held: Capsule, nowMs: number): Capsule | undefined {
   if (held.kind !== 'register' || nextExpiryMs(held) > nowMs) return undefined;
@@ -53,9 +53,10 @@ export function expiryTombstone(held: Capsule, nowMs: number): Capsule | undefin
   const replaced = held.writes.filter((write) => isDue(write, nowMs) || isExpiry(write));
   return registerOf({
     writer: EXPIRY_WRITER,
-    // Taken from the time, so that no count comes again after a restart has dropped the tombstone.
+    // Derive the count from the time, so that it is not reused after a restart has dropped the tombstone.
     counter: nextTimestamp(countOf(versionOf(held), EXPIRY_WRITER), nowMs),
-    // Writes are sorted newest first. A writer that sees the tombstone must stamp above all of them.
+    // Use the newest replaced timestamp, so that a writer that sees the tombstone stamps above all those
+    // writes.
     timestamp: replaced[0]?.timestamp ?? 0,
     context: clockOfWrites(replaced),
     dependencies: joinAllDependencies(replaced.map(({ dependencies }) => dependencies)),

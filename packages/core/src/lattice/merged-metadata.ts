@@ -38,13 +38,15 @@ export function joinMerged<T extends MergedMetadata>(
 }
 
 /**
- * The base of the join of two capsules of one kind; `undefined` if the join is whole. Of each writer a capsule
- * has the merges between its base and its clock, and two such ranges form one if they touch. Otherwise the
- * lower one is forgotten, so deltas that are joined out of order may ask for more than they lack.
+ * The base of the join of two capsules of the same kind; `undefined` if the join is a whole value.
+ *
+ * For each writer, a capsule contains the range of merges between its base and its clock. Two ranges are
+ * combined if they touch or overlap. Otherwise the lower range is forgotten, so deltas joined out of order
+ * may require more than they really lack.
  */
 export function baseOfJoin(a: MergedMetadata, b: MergedMetadata): VectorClock | undefined {
   if (a.base === undefined && b.base === undefined) return undefined;
-  // A delete has absorbed all that a capsule of an earlier epoch counts, so nothing of that is missing.
+  // A capsule from an earlier epoch was absorbed by a delete, so none of its merges count as missing.
   const baseOfA = (a.epoch < b.epoch ? undefined : a.base) ?? EMPTY_CLOCK;
   const baseOfB = (b.epoch < a.epoch ? undefined : b.base) ?? EMPTY_CLOCK;
   const base = new Map<WriterId, number>();

@@ -18,9 +18,10 @@ export interface CausedChange {
 }
 
 /**
- * The changes of a join that has changed the key. Each begins with the value that the last one ended with.
- * A write that replaces a due value before its sweep makes two: the expiry, and then its own.
- * @param isExpiry the join is that of the owner's tombstone for due writes
+ * The changes caused by a join that modified the key. Each change starts from the value with which the
+ * previous change ended. A write that replaces an expired value before it is swept causes two changes: the
+ * expiry, then the write.
+ * @param isExpiry whether the join applies the owner's tombstone for expired writes
  */
 export function valueChangesOf(
   held: Capsule | undefined,
@@ -30,7 +31,7 @@ export function valueChangesOf(
   const [before, value] = [held && valueOf(held), valueOf(joined)];
   const dueMs = (held && valueExpiryMs(held)) ?? Infinity;
   const isReplaced = before !== value || dueMs !== (valueExpiryMs(joined) ?? Infinity);
-  // A sibling that no `get` returned may expire unnoticed.
+  // If the expired sibling was not the value that `get` returns, no change is reported.
   if (isExpiry) return isReplaced ? [{ cause: 'expiry', before, value }] : [];
   const cause = value === undefined ? 'delete' : 'write';
   if (held === undefined || dueMs > nowMs || !isReplaced) return [{ cause, before, value }];

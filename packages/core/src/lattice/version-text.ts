@@ -25,7 +25,10 @@ export interface VersionEntry {
   readonly countText: string;
 }
 
-/** `w2.1-3`: worker, family of writer ids, writer slot. Lessons name a worker by one letter. */
+/**
+ * Parses a writer id such as `w2.1-3` into worker, id family and writer slot. Lessons name a worker by one
+ * letter.
+ */
 const WRITER_ID =
   /^(?<worker>w\d+|[A-Z]|api\d*)\.(?<family>[1-9]\d*)(?:-(?<slot>[2-9]|[1-9]\d+))?$/u;
 
@@ -36,7 +39,7 @@ export interface WriterParts {
   readonly slot: number;
 }
 
-/** `undefined` for a writer that is no process, such as `lww` or `former`. */
+/** `undefined` for a writer that is not a process, such as `lww` or `former`. */
 export function writerPartsOf(writer: WriterId): WriterParts | undefined {
   const { worker, family, slot = 1 } = WRITER_ID.exec(withoutEra(writer))?.groups ?? {};
   return worker === undefined ? undefined : { worker, family: Number(family), slot: Number(slot) };
@@ -62,14 +65,19 @@ function writerName(writer: WriterId): string {
   return `${processName(writer)}${family > 1 ? `#${family}` : ''}${slot > 1 ? `-${slot}` : ''}`;
 }
 
-/** No writer makes this many writes, and every clock has passed it. */
+/**
+ * Counts from this value up are timestamps. No writer makes this many writes, and every real timestamp is
+ * larger.
+ */
 const TIMESTAMP_MIN = 1e12;
 
 /** Whether the count is a hybrid timestamp, and not a number of writes. */
 export const isTimestamp = (writer: WriterId, count: number): boolean =>
   writer === LWW_WRITER || count >= TIMESTAMP_MIN;
 
-/** A worker's count as its incarnation and the number of the write in it. `undefined` for other counts. */
+/**
+ * Splits a worker's count into its incarnation and the write number within it. `undefined` for other counts.
+ */
 export function countPartsOf(
   writer: WriterId,
   count: number,
@@ -97,8 +105,9 @@ function timestampText(timestamp: HybridTimestamp, nowMs: number | undefined): s
 }
 
 /**
- * `359` in a worker's first million, `2M+8` in a later one, or a time.
- * @param nowMs without it, a time always has its date, so that a string which is kept stays true
+ * Formats a count: `359` in a worker's first incarnation, `2M+8` in a later one, or a time.
+ * @param nowMs if omitted, a time always includes its date, so that the string stays correct when it is
+ * stored
  */
 export function writeCountText(writer: WriterId, count: number, nowMs?: number): string {
   if (count === 0) return '0';
@@ -107,11 +116,11 @@ export function writeCountText(writer: WriterId, count: number, nowMs?: number):
   return incarnation > 1 ? `${incarnation}M+${write}` : String(write);
 }
 
-/** Pads numbers, so that comparing texts counts. A collator would depend on the machine. */
+/** Pads numbers with zeros, so that string order is numeric order. A collator would depend on the machine. */
 const sortKeyOf = (writer: WriterId): string =>
   `${withoutEra(writer).replaceAll(/\d+/gu, (digits) => digits.padStart(20, '0'))} ${writer}`;
 
-/** The writers in the order that a person counts (`w2` before `w10`), `lww` last. Zeros are left out. */
+/** The entries in natural order (`w2` before `w10`), with `lww` last. Zero counts are left out. */
 export function versionEntriesOf(version: Counts, nowMs?: number): readonly VersionEntry[] {
   return Object.entries(version)
     .filter(([, count]) => count > 0)
@@ -136,8 +145,8 @@ export interface ShownVersion {
 }
 
 /**
- * The entry that a write has added to what it saw; `undefined` if the version may join several writes.
- * A worker has one count for all its writer slots, so its largest entry is its newest write.
+ * The clock entry that identifies a write; `undefined` if the version may be a join of several writes. A
+ * worker shares one counter among its writer slots, so its largest entry is its newest write.
  */
 export function ownEntryOf({ version, writer }: ShownVersion): VersionEntry | undefined {
   const entries = versionEntriesOf(withoutEras(version));
@@ -176,9 +185,9 @@ function summaryOf(entries: readonly VersionEntry[], among: readonly Counts[]): 
 }
 
 /**
- * A version in a sentence: `{w1: 4, w2: 1}`, `absent`, or `30 entries of 8 workers`.
- * @param among the other versions of the sentence. A vector too large for braces names entries that they
- * lack.
+ * Formats a version for use in a sentence: `{w1: 4, w2: 1}`, `absent`, or `30 entries of 8 workers`.
+ * @param among the other versions in the sentence. The summary of a large vector names entries in which it is
+ * ahead of them.
  */
 export function versionText(
   version: Counts,
@@ -199,8 +208,8 @@ export function writerAfter(version: Counts, earlier: readonly Counts[]): Writer
 }
 
 /**
- * The latest count of each writer slot, over all starts of the server. It stands for the earlier ones,
- * because a put takes a slot only if it replaces all of the slot's earlier writes.
+ * Merges the entries of each writer slot across server starts, keeping the highest count. That count implies
+ * the earlier ones, because a put only uses a slot if it replaces all of the slot's earlier writes.
  */
 export function withoutEras(version: Counts): Counts {
   const ascending = Object.entries(version)

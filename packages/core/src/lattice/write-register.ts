@@ -1,5 +1,6 @@
 /**
- * `cloud.put`: the register write that each level makes of a value (docs/internals/protocol.md#writes).
+ * Implements `cloud.put`: builds the register write for a value at each level
+ * (docs/internals/protocol.md#writes).
  */
 import { type ConsistencyLevel, isCausal, ordersAcrossKeys } from '../base/consistency-level.ts';
 import type { EncodedValue, Key, WriterId } from '../base/ids.ts';
@@ -36,7 +37,7 @@ export interface RegisterWriteInput {
   readonly causalContext: Dependencies;
   readonly key: Key;
   readonly writer: WriterId;
-  /** The writer's next dot; spent only when the result has a counter. */
+  /** The writer's next count. It is used up only if the result is a causal write. */
   readonly counter: number;
   readonly timestamp: HybridTimestamp;
   readonly expiresAtMs?: number | undefined;
@@ -95,7 +96,7 @@ function writtenOf(seen: Capsule | undefined): VectorClock {
 }
 
 /**
- * An expiry does not count: a key that only LWW writes have met continues with those, beside its tombstone.
+ * The expiry writer does not count, so a key that has only had LWW writes keeps using them after an expiry.
  */
 const namesCausalWriter = (clock: VectorClock): boolean =>
   [...clock.keys()].some((writer) => writer !== LWW_WRITER && writer !== EXPIRY_WRITER);

@@ -9,7 +9,8 @@ export interface KeyIndex {
   readonly prefix: string;
   readonly fields: readonly string[];
   /**
-   * Without it, brackets in a field are part of a name, as in the positions that release 1.1.0 has stored.
+   * Whether brackets in a field are path syntax. If not, they are part of a name, as in the positions that
+   * release 1.1.0 stored.
    */
   readonly readsBrackets?: true | undefined;
 }
@@ -17,14 +18,14 @@ export interface KeyIndex {
 export const hasBrackets = ({ fields }: KeyIndex): boolean =>
   fields.some((field) => field.includes('['));
 
-/** All that decides an index's positions, and nothing else. */
+/** Copies only the properties that determine an index's positions. */
 export const keyIndexOf = ({ prefix, fields, readsBrackets }: KeyIndex) => ({
   prefix,
   fields: [...fields],
   ...(readsBrackets && { readsBrackets }),
 });
 
-/** The definition as it is read when it is declared now. */
+/** The definition for a newly declared index, in which brackets are path syntax. */
 export const newIndexOf = (index: KeyIndex): KeyIndex =>
   keyIndexOf({ ...index, readsBrackets: hasBrackets(index) || undefined });
 
@@ -34,7 +35,7 @@ export interface NamedIndex extends KeyIndex {
 
 /** The field that stands for the whole value. */
 export const VALUE_FIELD = '$value';
-/** The only field of a range of keys. */
+/** The only field that a query by key prefix can filter on. */
 export const KEY_FIELD = '$key';
 
 const INDEX_FIELDS_MAX = 4;
@@ -62,7 +63,10 @@ function findFieldError(field: unknown): string | undefined {
   return isPath ? undefined : `a field is a dotted path, such as "address.city", or ${VALUE_FIELD}`;
 }
 
-/** Why these are not the fields of an index, as the end of a sentence; `undefined` if they are. */
+/**
+ * Explains why these fields are invalid for an index, as the end of a sentence; `undefined` if they are
+ * valid.
+ */
 export function findFieldsError(fields: unknown): string | undefined {
   if (!Array.isArray(fields) || fields.length === 0 || fields.length > INDEX_FIELDS_MAX)
     return `an index has one to ${INDEX_FIELDS_MAX} fields`;

@@ -1,6 +1,6 @@
 /**
- * A key's *position* in an index: a well-formed text that sorts as the index does. It is the encoded fields,
- * a colon and the key. Positions are stored, so this encoding never changes.
+ * A key's *position* in an index is a well-formed string that sorts in index order. It consists of the
+ * encoded fields, a colon and the key. Positions are stored, so this encoding must never change.
  */
 import type { EncodedValue, Key } from '../base/ids.ts';
 import { hasValue, valueOf } from '../lattice/capsule-view.ts';
@@ -10,7 +10,7 @@ import { type KeyIndex, VALUE_FIELD } from './key-index.ts';
 
 export type Position = string;
 
-/** The positions with this prefix, from `from` up to, but without, `before`. */
+/** The positions with this prefix, from `from` (inclusive) to `before` (exclusive). */
 export interface PositionRange {
   readonly prefix: string;
   readonly from?: Position | undefined;
@@ -26,7 +26,7 @@ export const isInRange = (
   position >= from &&
   (before === undefined || position < before);
 
-/** The least text that is greater. */
+/** The smallest string that is greater than `position`. */
 export const justAfter = (position: Position): Position => `${position}\0`;
 
 /** An index compares strings by this many characters. */
@@ -35,21 +35,29 @@ export const INDEXED_LENGTH_MAX = 200;
 /** The first character of an encoded field. */
 export const TAGS = { null: '1', false: '2', true: '3', number: '4', string: '5', other: '6' };
 
-/** Greater than the colon and than every tag, so it ends the positions that begin with some fields. */
+/**
+ * Sorts after the colon and every tag, so it is an upper bound for all positions that begin with given
+ * fields.
+ */
 export const PAST_FIELDS = '~';
 
 const NUMBER_BYTES = new DataView(new ArrayBuffer(8));
 const SIGN = 0x80_00_00_00;
 const hex = (number: number, digits: number): string => number.toString(16).padStart(digits, '0');
 
-/** The bits of a double sort like its value once the sign is flipped, and all bits of a negative one. */
+/**
+ * The bits of a double sort like its value if we flip the sign bit of a positive number, and all bits of a
+ * negative number.
+ */
 function encodeNumber(number: number): string {
   NUMBER_BYTES.setFloat64(0, number === 0 ? 0 : number);
   const [high, low] = [NUMBER_BYTES.getUint32(0), NUMBER_BYTES.getUint32(4)];
   return number < 0 ? hex(~high >>> 0, 8) + hex(~low >>> 0, 8) : hex(high + SIGN, 8) + hex(low, 8);
 }
 
-/** The units that may be taken for the end of the string, or could leave half of a surrogate pair. */
+/**
+ * Matches code units that could be mistaken for the string terminator, or could be half of a surrogate pair.
+ */
 const ESCAPED = /[^ -\uD7FE]/g;
 
 function escaped(unit: string): string {
@@ -58,7 +66,7 @@ function escaped(unit: string): string {
   return unit < ' ' ? unit : `\uD7FF${hex(code, 4)}`;
 }
 
-/** No result is the beginning of another. */
+/** The encoding is prefix-free: no result is a prefix of another. */
 export function encodeField(value: unknown): string {
   if (value === null || value === undefined) return TAGS.null;
   if (typeof value === 'boolean') return value ? TAGS.true : TAGS.false;
@@ -67,7 +75,9 @@ export function encodeField(value: unknown): string {
   return `${TAGS.string}${value.slice(0, INDEXED_LENGTH_MAX).replaceAll(ESCAPED, escaped)}\0`;
 }
 
-/** A list is read without its items where no field names one, so its length must not count. */
+/**
+ * Ignores an array's `length`, because `decodedFor` leaves out a set's elements unless a field refers to one.
+ */
 const indexedMemberOf = (holder: unknown, name: string): unknown =>
   name === 'length' && Array.isArray(holder) ? undefined : ownMemberOf(holder, name);
 
@@ -104,7 +114,9 @@ export function positionOfValue(
   return index.fields.length === 0 ? key : positionOfDecoded(index, key, JSON.parse(value));
 }
 
-/** The value as far as the indexes look into it. A merge into a large set or map must not cost its size. */
+/**
+ * Decodes only as much of the value as the indexes need, so that a merge into a large set or map stays cheap.
+ */
 function decodedFor(indexes: readonly KeyIndex[], capsule: Capsule): unknown {
   if (capsule.kind !== 'set' && capsule.kind !== 'map')
     return JSON.parse(valueOf(capsule) ?? 'null');

@@ -1,6 +1,7 @@
 /**
- * Answers a query from scans of positions and reads of keys, which its driver carries out: an index finds
- * keys, and the reader's own reads decide (docs/internals/protocol.md#queries). Keys have local names here.
+ * Answers a query as a sequence of index scans and key reads, which the caller performs. The index only
+ * supplies candidate keys. The values that the session then reads decide which rows match
+ * (docs/internals/protocol.md#queries). Keys have local names here.
  */
 import { must } from '../base/assert.ts';
 import type { Failure } from '../base/failure.ts';
@@ -16,7 +17,10 @@ import { type Query, shownValue } from './query.ts';
 
 /** A page ends with the row that reaches this many characters. */
 const PAGE_LENGTH_MAX = 8 * 1024 * 1024;
-/** The sizes of values are unknown until some are read, and a page must not load far more than it returns. */
+/**
+ * The batch sizes for reads. Value sizes are unknown until some are read, and a page must not load far more
+ * than it returns.
+ */
 const READ_AT_ONCE = { first: 64, max: 256 };
 
 /** The positions that storage has found. */
@@ -26,7 +30,10 @@ export interface Scanned {
   readonly isReady: boolean;
   /** In the query's order. Empty for a count. */
   readonly positions: readonly Position[];
-  /** The scan has found all up to this position, and more may follow. Absent if it has found all. */
+  /**
+   * The scan is complete up to this position, and more may follow. Absent if the scan covered the whole
+   * range.
+   */
   readonly end?: Position | undefined;
   readonly count: number;
 }
@@ -42,7 +49,7 @@ export interface QueryAnswer {
   readonly rows: readonly Row[];
   readonly count: number;
   readonly cursor?: string | undefined;
-  /** The positions on which the answer rests. */
+  /** The range of positions on which the answer depends. */
   readonly range: QueryRange;
 }
 
@@ -79,9 +86,9 @@ export class QueryPlan {
   #failure: Failure | undefined;
   #range: QueryRange | undefined;
   #scanned: Scanned | undefined;
-  /** The keys that storage and the own writes have in the scanned part of the range, in order. */
+  /** The keys in the scanned part of the range, from storage and from the session's own writes, in order. */
   #candidates: readonly Pick<Placed, 'key' | 'position'>[] = [];
-  /** The own writes whose value only a read can tell. */
+  /** The keys that the session has merged into. Their full value is only known after a read. */
   #merged: readonly Key[] = [];
 
   /** @param own the reader's uncommitted writes */
@@ -118,7 +125,7 @@ export class QueryPlan {
     else if (!isReady) this.#failure = indexBuilding(this.query.index);
     if (found?.ok !== true || !isReady) return;
     const range = found.value;
-    // The index was deleted and made again since the last scan.
+    // The index was deleted and recreated since the last scan.
     if (range.tag !== this.#range?.tag) this.#read.clear();
     [this.#range, this.#scanned] = [range, scanned];
     const stored = positions
@@ -144,7 +151,8 @@ export class QueryPlan {
   }
 
   /**
-   * A further scan begins at the page's start again, or a key that has moved there meanwhile would be missed.
+   * A repeated scan starts from the beginning of the page, so that it finds keys that have moved there in the
+   * meantime.
    */
   #scan(): QueryStep {
     const { prefix = '' } = this.query;

@@ -27,7 +27,7 @@ import {
 export interface QueryRange extends PositionRange {
   readonly index: KeyIndex;
   readonly isDescending: boolean;
-  /** Tells the cursors of this query from those of others. */
+  /** A hash of the query, which identifies the cursors that belong to it. */
   readonly tag: string;
 }
 
@@ -113,7 +113,7 @@ function rangeOfFields(index: KeyIndex, query: Query): Result<PositionRange> {
 
 export const cursorOf = ({ tag }: QueryRange, last: Position): string => toBase64Url(tag + last);
 
-/** The position of the row before the page. `undefined` if the cursor is of another query. */
+/** The position of the last row of the previous page. `undefined` if the cursor belongs to another query. */
 export function positionOfCursor({ tag }: QueryRange, cursor: string): Position | undefined {
   const text = fromBase64Url(cursor) ?? '';
   return text.startsWith(tag) ? text.slice(tag.length) : undefined;
@@ -123,7 +123,7 @@ export function positionOfCursor({ tag }: QueryRange, cursor: string): Position 
 export const rangeBehind = (range: QueryRange, position: Position): QueryRange =>
   range.isDescending ? { ...range, before: position } : { ...range, from: justAfter(position) };
 
-/** The part of a range up to a position, and with it. Without one, the whole range. */
+/** The part of a range up to and including a position. Without a position, the whole range. */
 export function rangeUpTo(range: QueryRange, position: Position | undefined): QueryRange {
   if (position === undefined) return range;
   return range.isDescending

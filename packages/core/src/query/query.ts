@@ -1,6 +1,6 @@
 /**
- * Checks the options of `cloud.query` and `cloud.count`, as far as that needs no index. Functions, HTTP and the
- * test kit all use this one check.
+ * Validates the options of `cloud.query` and `cloud.count`, as far as possible without the index. Functions,
+ * the HTTP API and the test kit all share this check.
  */
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import { KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX } from '../base/ids.ts';
@@ -31,7 +31,7 @@ const OPTIONS = {
 
 const SHOWN_LENGTH_MAX = 60;
 
-/** A user's value for a message. */
+/** Formats a user's value for an error message. */
 export function shownValue(value: unknown): string {
   const text = JSON.stringify(value) ?? 'undefined';
   return text.length > SHOWN_LENGTH_MAX

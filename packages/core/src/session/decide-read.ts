@@ -118,7 +118,7 @@ function coversKnown(session: Session, key: Key, own: Capsule): boolean {
 }
 
 /**
- * For levels at which the invocation's earlier reads bind nothing: only a session token can require a
+ * For levels at which earlier reads do not constrain later reads, so only a session token can require a
  * version. At `multi-key-causal`, `local` comes from the cache's causal cut.
  */
 function decideLocally(input: ReadInput, localRule: ReadRule, storeRule: ReadRule): ReadDecision {
@@ -140,7 +140,7 @@ function decideRepeatableRead(input: ReadInput): ReadDecision {
   return withClocks(decision, input, read?.version);
 }
 
-/** Only a refused commit of an earlier attempt can require a version. */
+/** A first read has a required version only if an earlier attempt's commit was refused. */
 function firstRepeatableRead(input: ReadInput): ReadDecision {
   const { key, session, local, pinned, storeAsked } = input;
   if (pinned !== undefined) return serve(pinned, 'pin', 'repeatable-read/pinned');
@@ -298,7 +298,8 @@ export function cutConflictsOf(
   { session, key, isRecorded }: ReadInput,
   copy: CapsuleOrAbsent,
 ): Dependencies {
-  // Recorded dependencies were checked against the earlier reads, and have bound the later ones.
+  // Recorded dependencies cannot conflict: they were checked against earlier reads, and constrained later
+  // reads.
   if (copy === 'absent' || isRecorded?.(copy) === true) return NO_DEPENDENCIES;
   const conflicts = new Map<Key, VectorClock>();
   for (const [other, required] of dependenciesOf(copy)) {

@@ -1,7 +1,9 @@
 /**
- * Takes the writes of failed calls out of a session (docs/internals/runs.md#flows). The causal context
- * cannot tell afterwards which of its dots were read and which were written, and a dependency on a dropped
- * dot would make readers wait for ever. So a session that may lose writes notes beside it what has to stay.
+ * Removes the writes of failed calls from a session (docs/internals/runs.md#flows).
+ *
+ * The causal context does not record which of its dots were read and which were written. If a dropped write's
+ * dot stayed in it, readers would wait forever for that dependency. So a session that may lose writes
+ * separately tracks, in `lasting`, what must be kept.
  */
 import { joinDependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { joinLasting, joinWrites } from './merge-sessions.ts';
@@ -10,11 +12,11 @@ import { startsOfEither } from './starts.ts';
 
 const NOTHING: Lasting = { writes: new Map(), causalContext: NO_DEPENDENCIES };
 
-/** The session from which calls begin whose writes may be dropped. */
+/** Prepares a session for calls whose writes may later be dropped. */
 export const droppable = (session: Session): Session =>
   session.lasting === undefined ? { ...session, lasting: NOTHING } : session;
 
-/** Ends {@link droppable}: the session's writes now share the fate of the attempt. */
+/** Ends {@link droppable}. From now on, the session's writes commit or abort with the attempt. */
 export function undroppable(session: Session): Session {
   if (session.lasting === undefined) return session;
   const { lasting: _lasting, ...rest } = session;
@@ -28,8 +30,8 @@ export const recordFlush = (session: Session, flushed: Lasting): Session =>
     : { ...session, lasting: joinLasting(session.lasting, flushed) };
 
 /**
- * The session `before`, with all that was read and flushed since.
- * @param after follows from `droppable(before)`
+ * Rolls the session back to `before`, but keeps everything that was read or flushed since.
+ * @param after a session derived from `droppable(before)`
  */
 export function withoutWritesSince(before: Session, after: Session): Session {
   const { lasting = NOTHING } = after;

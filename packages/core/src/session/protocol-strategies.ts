@@ -31,7 +31,10 @@ export interface ProtocolStrategies {
   readonly decideRead: (input: ReadInput) => ReadDecision;
   /** Adds a read to the session's reads, requirements and causal context (defects 5, 12 and 15). */
   readonly recordRead: (session: Session, read: ReadToRecord) => Session;
-  /** Whether a causal read of this version, given the key's stable clock, binds nothing later. */
+  /**
+   * Whether a causal read of this version, given the key's stable clock, puts no constraint on later reads or
+   * writes.
+   */
   readonly isSettled: (capsule: CapsuleOrAbsent, stable: VectorClock | undefined) => boolean;
   /** Adds a write to the session (defect 10). */
   readonly recordWrite: (session: Session, write: WriteToRecord) => Session;

@@ -1,8 +1,9 @@
 /**
  * The ranges that a serializable run has queried, counted or listed (docs/internals/protocol.md#phantoms).
  *
- * A range has a version like a key: for each storage node and term, the number of the node's last change.
- * Each node's part of a range also has a name like a key. So it is validated and locked wherever keys are.
+ * Like a key, a range has a version: the number of the last change, for each storage node and term. Each
+ * node's part of a range also has a key-like name. The code that validates and locks keys therefore handles
+ * ranges too.
  */
 import type { Key, StorageId } from '../base/ids.ts';
 import { localName, qualify, type SpaceId, spaceOf } from '../base/space.ts';
@@ -15,11 +16,11 @@ import type { Session } from './session.ts';
 
 export interface ReadRange extends PositionRange {
   readonly space: SpaceId;
-  /** A range of keys has no `id`. */
+  /** `id` is absent for a range over key names, which uses no declared index. */
   readonly index: KeyIndex & { readonly id?: string | undefined };
 }
 
-/** No space has this id, so no key has such a name. */
+/** `?` is not a valid space id, so a range's name cannot collide with a key. */
 const NAME_PREFIX = qualify('?', '');
 
 const textOf = ({ space, index, prefix, from, before }: ReadRange): string =>
@@ -48,11 +49,11 @@ export const isRangeName = (name: Key): boolean => name.startsWith(NAME_PREFIX);
 
 const nameOf = (node: StorageId, text: string): Key => `${NAME_PREFIX}${node} ${text}`;
 
-/** `undefined` for a key. */
+/** The storage node in a range's name; `undefined` if the name is an ordinary key. */
 export const nodeOfRange = (name: Key): StorageId | undefined =>
   isRangeName(name) ? name.slice(NAME_PREFIX.length, name.indexOf(' ')) : undefined;
 
-/** `undefined` for a key. */
+/** The range that a name stands for; `undefined` if the name is an ordinary key. */
 export const rangeOfName = (name: Key): ReadRange | undefined =>
   isRangeName(name) ? rangeOfText(name.slice(name.indexOf(' ') + 1)) : undefined;
 
@@ -66,7 +67,7 @@ export function lockOf(name: Key): Key {
   return range === undefined ? name : rangeLockOf(range, nodeOfRange(name) ?? '');
 }
 
-/** The key that stands for a name in messages for people: the key itself, or a range's prefix. */
+/** The key to show in messages for users: the key itself, or a range's prefix. */
 export function shownKeyOf(name: Key): Key {
   const range = rangeOfName(name);
   return range === undefined ? name : qualify(range.space, range.index.prefix);
@@ -75,14 +76,17 @@ export function shownKeyOf(name: Key): Key {
 /** The entry of a node's term in the version of a range. */
 export const rangeWriterOf = (node: StorageId, term: number): string => `${node} ${term}`;
 
-/** The version of two reads of a range: the earlier numbers, and both terms of a node that has had two. */
+/**
+ * Combines the versions from two reads of a range. It keeps the lower number of each entry, and both entries
+ * if a node's term has changed.
+ */
 function earlier(a: VectorClock, b: VectorClock): VectorClock {
   const both = new Map(a);
   for (const [writer, count] of b) both.set(writer, Math.min(count, a.get(writer) ?? count));
   return both.size === a.size && covers(both, a) ? a : both;
 }
 
-/** Notes that no other run may change the range between this version and the commit. */
+/** Records that the commit must fail if another run changes the range after this version. */
 export function recordRange(session: Session, range: ReadRange, version: VectorClock): Session {
   const { ranges = new Map<string, VectorClock>() } = session;
   const text = textOf(range);
@@ -115,7 +119,10 @@ export const mayChangeRange = (range: ReadRange, key: Key): boolean =>
     ? isInRange(range, localName(key))
     : localName(key).startsWith(range.index.prefix));
 
-/** A key that `writer` has written, and that may belong into a range which `reader` has read without it. */
+/**
+ * Finds a phantom: a key that `writer` wrote, and that may fall into a range that `reader` read without
+ * seeing that write.
+ */
 export function phantomOf(reader: Session, writer: Session): Key | undefined {
   if (reader.ranges === undefined) return undefined;
   let ranges: readonly ReadRange[] | undefined;

@@ -1,7 +1,7 @@
 /**
- * The receipts in a session: one for each answer to a keyed request that its calls have received. They share
- * the fate of the writes, so a commit has those of exactly the calls that it commits
- * (docs/internals/runs.md#accounting).
+ * A session holds one receipt for each response to a keyed request that its calls have received. Receipts are
+ * kept or dropped together with the writes, so a commit contains the receipts of exactly the calls that it
+ * commits (docs/internals/runs.md#accounting).
  */
 import { joinEntries, writableMap } from '../collections/grown-map.ts';
 import type { Session } from './session.ts';

@@ -31,13 +31,16 @@ export interface ReadRequirement {
   readonly clock: VectorClock;
   /** Caches that can serve a version covering `clock` for this attempt. */
   readonly holders: readonly CacheId[];
-  /** `clock` covers what storage had at some time during this attempt. That of a token need not. */
+  /**
+   * `clock` covers a version that storage had at some point during this attempt. A requirement from a token
+   * may be older.
+   */
   readonly isCurrent?: true;
 }
 
 /** A `cloud.start` that waits for the session's commit. */
 export interface Start {
-  /** A function, or else a DAG. */
+  /** The name of a function or, if there is no such function, of a DAG. */
   readonly name: string;
   readonly values: ReadonlyMap<string, EncodedValue>;
   /** Milliseconds since 1970. */
@@ -50,20 +53,20 @@ export interface Start {
 
 /** A `cloud.resume` or `cloud.cancel` that waits for the session's commit. */
 export interface Signal {
-  /** Empty with an `address`. */
+  /** The target run's id. Empty if the target is given by `address`. */
   readonly run: InvocationId;
   readonly address?: RunAddress | undefined;
   /** Milliseconds since 1970. */
   readonly sentAtMs?: number | undefined;
   /** The path of a wait, and its result. Absent for a cancellation. */
   readonly resume?: { readonly node: string; readonly value: EncodedValue } | undefined;
-  /** A cancellation also takes a run that has failed. */
+  /** The cancellation also applies to a run that has already failed. */
   readonly takesFailed?: boolean | undefined;
-  /** The path and the worker of the call that has sent it. */
+  /** The path and the worker of the call that sent the signal. */
   readonly call: { readonly node: string; readonly worker: string };
 }
 
-/** The part of a session that no failed call undoes: all that was read and flushed. */
+/** The part of a session that survives a failed call: everything that was read or flushed. */
 export interface Lasting {
   readonly writes: ReadonlyMap<Key, Capsule>;
   readonly causalContext: Dependencies;
@@ -91,25 +94,30 @@ export interface Session {
   readonly reportedBy?: readonly NodeId[] | undefined;
   /**
    * Commit dependencies: attempts whose writes this session read before they were durable. The session
-   * commits with or after them, and fails to commit if one of them does. Absent if there are none.
+   * commits with or after them, and its commit fails if any of theirs fails. Absent if there are none.
    */
   readonly commitsAfter?: readonly AttemptId[] | undefined;
   /** Present while a node runs whose writes may be dropped; see `droppable`. */
   readonly lasting?: Lasting | undefined;
   /**
-   * The versions that the commit validates beside those in `reads`: of the keys of `cloud.update`, and at
-   * `serializable` of the keys that were put unread. Absent if there are none.
+   * Versions that the commit validates in addition to `reads`: the keys of `cloud.update`, and at
+   * `serializable` the keys that were put without being read. Absent if there are none.
    */
   readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
-  /** By validated key, the path of the call that has made the session's latest write of it. */
+  /** For each validated key, the path of the call that made the session's latest write to it. */
   readonly writtenBy?: ReadonlyMap<Key, string> | undefined;
   /** At `serializable`, the version of each range that was queried or listed. Absent if there are none. */
   readonly ranges?: ReadonlyMap<string, VectorClock> | undefined;
-  /** A validated key that two branches have used in no serial order. The attempt must not commit. */
+  /**
+   * A validated key that two branches used in a way that fits no serial order. The attempt must not commit.
+   */
   readonly putSideBySide?: Key | undefined;
-  /** By the id of the new run. They share the fate of `writes`. Absent if there are none. */
+  /**
+   * Pending starts and signals, by the id of the new run. They commit or are dropped together with `writes`.
+   * Absent if there are none.
+   */
   readonly starts?: ReadonlyMap<InvocationId, Start | Signal> | undefined;
-  /** The keys of `cloud.watch`, without their space. Those of a failed call are dropped. */
+  /** The keys passed to `cloud.watch`, without their space. A failed call's keys are dropped. */
   readonly watched?: readonly Key[] | undefined;
   /** The receipts of its calls' keyed requests and listed pages. They are dropped with `writes`. */
   readonly receipts?: ReadonlyMap<string, true> | undefined;

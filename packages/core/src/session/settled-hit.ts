@@ -1,7 +1,7 @@
 /**
- * Settled hits: the reads whose decision is the same for every session, so that a cache can prepare it once
- * for each version (docs/internals/protocol.md#read-rules). `decideRead` and `recordRead` remain their
- * definition.
+ * A settled hit is a read whose decision is the same for every session, so a cache can precompute it once per
+ * version (docs/internals/protocol.md#read-rules). This is only a fast path: it must behave like `decideRead`
+ * and `recordRead`.
  */
 import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import type { CacheId, Key } from '../base/ids.ts';

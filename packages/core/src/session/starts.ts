@@ -10,17 +10,20 @@ import type { Session, Signal, Start } from './session.ts';
 const MEGABYTE = 1024 * 1024;
 
 export const START_LIMITS = {
-  /** The starts and signals of one segment. */
+  /** The maximum number of starts and signals in one segment. */
   countMax: 10_000,
-  /** The characters of all their arguments, which one commit carries whole. */
+  /** The maximum total length of their arguments, which must all fit into one commit. */
   lengthMax: 16 * MEGABYTE,
-  /** The runs in a chain, each started by the one before. */
+  /** The maximum length of a chain of runs, each started by the previous run. */
   depthMax: 16,
-  /** The repeats of one first cause that are not slowed. A repeat's trigger or target is in its lineage. */
+  /**
+   * The number of repeats from one original cause that start without delay. A repeat is a run whose trigger
+   * or target already appears in its lineage.
+   */
   promptRepeatsMax: 1_000,
-  /** The time between its further repeats. */
+  /** The pause between further repeats. */
   repeatPauseMs: 5,
-  /** The default of `REPEATS_MAX`, beyond which they fail. */
+  /** The default of `REPEATS_MAX`. Repeats beyond this number fail. */
   repeatsMax: 100_000,
   /** An `at` that is this far ahead begins a new chain. */
   aheadMsMin: 1_000,
@@ -47,7 +50,7 @@ export function startsOfEither(a: Starts, b: Starts): Starts {
   return { starts: b.starts ? joinEntries(a.starts, b.starts, (first) => first) : a.starts };
 }
 
-/** The failure of a segment that starts so many runs, with arguments of so many characters. */
+/** Returns a failure if a segment starts too many runs, or if their arguments are too long. */
 export function startsFailure(count: number, length: number): Failure | undefined {
   if (count > START_LIMITS.countMax) {
     const detail =

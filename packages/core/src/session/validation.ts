@@ -17,10 +17,12 @@ type Validating = Pick<Session, 'level' | 'validated'>;
 export const isValidating = ({ level, validated }: Validating): boolean =>
   validated !== undefined || levelTraits[level].validatesAll;
 
-/** The stale one of two different versions that a session has seen: storage cannot have it any more. */
+/**
+ * Picks the stale version of two that a session has seen. Storage no longer has it, so validation will fail.
+ */
 const staler = (a: VectorClock, b: VectorClock): VectorClock => (covers(b, a) ? a : b);
 
-/** Notes that the key must still have this version at the commit. */
+/** Records that the key must still have this version at the commit. */
 export function recordValidated(session: Session, key: Key, version: VectorClock): Session {
   const { validated = new Map<Key, VectorClock>() } = session;
   const before = validated.get(key);
@@ -34,7 +36,7 @@ export function validatedByEither(a: Session, b: Session): Pick<Session, 'valida
   return { validated: a.validated ? joinEntries(a.validated, b.validated, staler) : b.validated };
 }
 
-/** Notes that the call at `path` has made the session's write of the key, if that key is validated. */
+/** Records that the call at `path` made the session's write to the key, if that key is validated. */
 export function recordWriter(session: Session, key: Key, path: string): Session {
   const { level, validated, writtenBy } = session;
   const isValidated = levelTraits[level].validatesAll || validated?.has(key) === true;
@@ -79,7 +81,9 @@ export const isPutSideBySide = (
   own.writes.length > 1 &&
   (levelTraits[level].validatesAll || validated?.has(key) === true);
 
-/** A key that `reader` has read, or may have in a range, without a write that `writer` has. */
+/**
+ * Finds a key that `writer` wrote, and that `reader` read (directly or in a range) without seeing that write.
+ */
 function missedKeyOf(reader: Session, writer: Session): Key | undefined {
   for (const [key, written] of entriesToJoin(reader.writes, writer.writes)) {
     // A key that only the token has seen was not read by this run.
@@ -91,18 +95,19 @@ function missedKeyOf(reader: Session, writer: Session): Key | undefined {
 }
 
 /**
- * At `serializable`, a key that shows that neither branch can have come first: each has read what the other
- * has written. A read from before they parted counts for both.
+ * At `serializable`, finds a key that proves that the branches have no serial order: each has read a key
+ * without seeing the other's write. A read from before the branches split counts for both.
  */
 export function crossedKeyOf(a: Session, b: Session): Key | undefined {
   if (!levelTraits[a.level].validatesAll || missedKeyOf(a, b) === undefined) return undefined;
   return missedKeyOf(b, a);
 }
 
-/** A validated key that the session's branches have put side by side, if there is one. */
+/** A validated key that the session's branches wrote concurrently, if there is one. */
 export function sideBySideKeyOf(session: Session): Key | undefined {
   if (!isValidating(session)) return undefined;
-  // Large sessions are merged a few keys at a time, which leaves no mark.
+  // Also search the writes, because large sessions are merged a few keys at a time, which does not set
+  // `putSideBySide`.
   return (
     session.putSideBySide ??
     session.writes.entries().find(([key, own]) => isPutSideBySide(session, key, own))?.[0]

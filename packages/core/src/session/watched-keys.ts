@@ -10,7 +10,7 @@ export const joinWatched = (a: readonly Key[] | undefined, b: readonly Key[]): r
   ...new Set([...(a ?? []), ...b]),
 ];
 
-/** The failure of a run that watches these distinct keys. */
+/** Returns a failure if a run watches too many distinct keys. */
 export function watchFailure(keys: readonly Key[]): Failure | undefined {
   if (keys.length <= WATCHED_KEYS_MAX) return undefined;
   const detail = `cloud.watch: a run may watch ${WATCHED_KEYS_MAX} keys; these are ${keys.length}.`;

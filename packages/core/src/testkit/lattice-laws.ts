@@ -11,7 +11,7 @@ export interface Lattice<T> {
   readonly compare: (a: T, b: T) => Ordering;
 }
 
-/** The order that a join induces, for joins that keep the same-reference promise. */
+/** The order that a join induces. The join must return its first argument when the second adds nothing. */
 export function orderOf<T>(join: (a: T, b: T) => T, a: T, b: T): Ordering {
   const aAbsorbsB = join(a, b) === a;
   const bAbsorbsA = join(b, a) === b;

@@ -49,7 +49,7 @@ function scratchBytes(): (length: number) => Uint8Array {
 const bytesOfLength = scratchBytes();
 const codesOfLength = scratchBytes();
 
-/** Newer engines encode natively, with `toBase64`. */
+/** Newer JavaScript engines encode natively, with `toBase64`. */
 type Bytes = Uint8Array & { readonly toBase64?: (options: typeof URL_SAFE) => string };
 const URL_SAFE = { alphabet: 'base64url', omitPadding: true } as const;
 

@@ -3,7 +3,10 @@
  * the block *HTTP request* has a copy that is built from it.
  */
 
-/** A service cannot be asked to quote its 64-bit ids, and rounding would make two ids one. */
+/**
+ * Keeps integers that a double would round as strings. We cannot make a service quote its 64-bit ids, and
+ * rounding could make two ids equal.
+ */
 export function parseExactJson(text: string): unknown {
   if (!/\d{16}|\de/iu.test(text)) return JSON.parse(text);
   const literals: string[] = [];

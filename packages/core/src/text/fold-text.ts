@@ -1,11 +1,13 @@
-/** The form in which searches compare texts. */
+/**
+ * Normalizes strings for case-insensitive search.
+ */
 
 const BEYOND_ASCII = /\P{ASCII}/u;
 
 /**
- * Normalises a text (NFKC) and folds its case, so that a part of a string is still a part of it afterwards.
- * `ß` becomes `ss`, the final `ς` becomes `σ`, and the Turkish `İ` and `ı` become `i`.
- * Curly quotes become straight ones, because phones and word processors put them in unasked.
+ * Normalizes a string (NFKC) and folds its case, in a way that keeps substrings matching. `ß` becomes `ss`,
+ * the final `ς` becomes `σ`, and the Turkish `İ` and `ı` become `i`. Curly quotes become straight quotes,
+ * because phones and word processors insert them automatically.
  */
 export function foldText(text: string): string {
   if (!BEYOND_ASCII.test(text)) return text.toLowerCase();
@@ -21,7 +23,7 @@ export function foldText(text: string): string {
     .normalize('NFC');
 }
 
-/** The test of a search box. Spaces around the typed text do not count. */
+/** Returns the filter for a search box. Whitespace around the typed text is ignored. */
 export function containing(typed: string): (text: string) => boolean {
   const part = foldText(typed.trim());
   return (text) => part === '' || foldText(text).includes(part);

@@ -1,4 +1,6 @@
-/** A quick hash that is no defence against a forger. Stored tags hold its values, so it never changes. */
+/**
+ * A fast, non-cryptographic hash. Stored tags contain its values, so it must never change.
+ */
 
 /** Two multiplicative hashes side by side, 48 bits together. */
 export function hashOfText(text: string): number {

@@ -1,6 +1,6 @@
 /**
- * Times in ISO 8601, read and written without `Date`, which core may not use and which takes February 30 for
- * March.
+ * Parses and formats ISO 8601 times without `Date`. Core may not use `Date`, and it would accept February 30
+ * as a day in March.
  */
 const DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
 const TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;

@@ -55,7 +55,9 @@ function unexpected(text: string, offset: number, expected: Expected): JsonSynta
   return { offset, what: `${found} instead of ${expected}` };
 }
 
-/** The grammar, a token at a time. Not recursive: the text may be nested beyond any stack. */
+/**
+ * Checks the grammar one token at a time. It is not recursive, because deep nesting could overflow the stack.
+ */
 class Grammar {
   expected: Expected = 'a value';
   readonly #closers: string[] = [];

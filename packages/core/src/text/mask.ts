@@ -9,19 +9,27 @@ export type Masked = readonly [text: string, mark: string];
 
 const DISTINCT_LENGTH_MIN = 12;
 const WORD_OR_NUMBER = /^(?:\p{L}{0,15}|[\d\s.,:/+-]{0,19})$/u;
-/** A cut text may end with the start of a value. A start of this length is masked. */
+/**
+ * Truncated text may end with the beginning of a secret. That is masked if it has at least this many
+ * characters.
+ */
 const HEAD_LENGTH = 8;
 const LONG_RUN = /[\w+/=-]{24,}/gu;
-/** From this number of needles on, one pattern is quicker than a search for each. */
+/**
+ * With this many search strings or more, one regular expression is faster than a separate search for each.
+ */
 const NEEDLES_FOR_PATTERN = 8;
 
 export const isWordOrNumber = (value: string): boolean => WORD_OR_NUMBER.test(value.trim());
 
-/** Whether other data could hardly have the value in it by chance. */
+/** Whether the value is distinctive enough that other data is unlikely to contain it by chance. */
 export const isDistinct = (value: string): boolean =>
   value.trim().length >= DISTINCT_LENGTH_MIN && !isWordOrNumber(value);
 
-/** Whether no letter or digit touches this part of the text. An escape such as `\n` or `%20` is none. */
+/**
+ * Whether no letter or digit is adjacent to this part of the text. An escape such as `\n` or `%20` counts as
+ * a boundary.
+ */
 export const isWholeWord = (text: string, start: number, end: number): boolean =>
   !/[A-Za-z\d]/u.test(text.charAt(end)) &&
   !/[A-Za-z\d]$/u.test(text.slice(Math.max(0, start - 3), start).replace(/\\.$|%..$/u, ''));
@@ -37,8 +45,8 @@ export function spellingsOf(given: string): readonly string[] {
 }
 
 /**
- * The signs that the value alone decides in the base64 of a longer text, such as `user:VALUE`. They depend on
- * its place in a group of three bytes.
+ * The base64 characters that depend only on the value when it is part of a longer string, such as
+ * `user:VALUE`. There is one variant for each offset within a group of three bytes.
  */
 const withinBase64 = (value: string): readonly string[] =>
   [0, 1, 2].map((before) => {
@@ -47,8 +55,8 @@ const withinBase64 = (value: string): readonly string[] =>
   });
 
 /**
- * All that would give a value away in a log: its spellings, its base64, and its long parts, such as the
- * lines of a private key or the token in a URL.
+ * All strings that would reveal a value in a log: its escaped forms, its base64, and its long parts, such as
+ * the lines of a private key or the token in a URL.
  */
 export function tracesOf(value: string, mark: string): readonly Masked[] {
   const texts = [...spellingsOf(value)];
@@ -63,7 +71,7 @@ export function tracesOf(value: string, mark: string): readonly Masked[] {
 
 export const markOfSecret = (name: string): string => `[secret ${name}]`;
 
-/** The longest run of letters and digits in the text's head. No escaping changes it. */
+/** The longest run of letters and digits in the first `HEAD_LENGTH` characters. No escaping changes it. */
 const needleOf = (text: string): string =>
   (text.slice(0, HEAD_LENGTH).match(/[A-Za-z\d]+/gu) ?? []).reduce(
     (longest, run) => (run.length > longest.length ? run : longest),
@@ -75,8 +83,8 @@ const PLAIN_HEAD = /^[\w.,:;=+%~@-]+$/u;
 const UNICODE_ESCAPE = String.raw`\u00`;
 
 /**
- * The text's whole head, if only {@link UNICODE_ESCAPE} can change it. That tells a cookie such as
- * `player=ann.1f…` from a key such as `seat:ann`, which {@link needleOf} alone cannot.
+ * The first `HEAD_LENGTH` characters, if only {@link UNICODE_ESCAPE} can change them. Unlike
+ * {@link needleOf}, this distinguishes a cookie such as `player=ann.1f…` from a key such as `seat:ann`.
  */
 function plainNeedleOf(text: string): string {
   const head = text.slice(0, HEAD_LENGTH);
@@ -99,7 +107,7 @@ interface Found {
   readonly mark: string;
 }
 
-/** Where a cut text ends with the start of the value. */
+/** Finds the beginning of the value at the end of truncated text. */
 function cutPlace(text: string, [value, mark]: Masked): Found | undefined {
   const end = text.endsWith('…') ? text.length - 1 : text.length;
   const head = value.slice(0, HEAD_LENGTH);
@@ -109,7 +117,7 @@ function cutPlace(text: string, [value, mark]: Masked): Found | undefined {
   return start === -1 ? undefined : { start, end, mark };
 }
 
-/** A string that could occur by chance is replaced only as a whole word. */
+/** Masks a set of secret strings. A string that could occur by chance is replaced only as a whole word. */
 export class Mask {
   readonly #masked: readonly Masked[];
   readonly #distinct: ReadonlySet<Masked>;
@@ -125,12 +133,12 @@ export class Mask {
       this.#pattern = new RegExp(this.#needles.join('|'), 'u');
   }
 
-  /** The number of texts that it looks for. */
+  /** The number of strings to mask. */
   get size(): number {
     return this.#masked.length;
   }
 
-  /** A quick test, which holds however often the text is escaped as JSON. */
+  /** A fast check that rules out most text. It works however many times the text was escaped as JSON. */
   mayBeIn(text: string): boolean {
     const has = (needle: string): boolean => text.includes(needle);
     if (!(this.#pattern?.test(text) ?? this.#needles.some(has))) return false;
@@ -141,7 +149,7 @@ export class Mask {
   /** @param mayBeCut whether the text may end in the middle of a value */
   inText(text: string, mayBeCut = false): string {
     if (!this.mayBeIn(text)) return text;
-    // All are found first, because one value may be a part of another, or of its mark.
+    // Find all matches before replacing any, because a value may be part of another value, or of a mark.
     const found: Found[] = [];
     for (const masked of this.#masked) {
       const [value, mark] = masked;
@@ -165,7 +173,7 @@ export class Mask {
     return done === 0 ? text : result + text.slice(done);
   }
 
-  /** Changes only strings, so valid JSON stays valid. The text may be cut. */
+  /** Masks only inside strings, so valid JSON stays valid. The text may be truncated. */
   inJson(json: string): string {
     if (!this.mayBeIn(json)) return json;
     let result = '';
@@ -191,7 +199,7 @@ export class Mask {
     try {
       text = String(JSON.parse(literal));
     } catch {
-      // The preview of a set or a map only resembles JSON.
+      // Use the raw text. The preview of a set or a map is not always valid JSON.
     }
     const masked = this.inText(text);
     return masked === text ? undefined : JSON.stringify(masked);

@@ -5,8 +5,8 @@
 const lettersOf = (name: string): string => name.split('').toSorted().join('');
 
 /**
- * The nearest of the names that a slip of the fingers explains; the first among equals.
- * @param distance counts the edits between two texts. Its library is the caller's, since core has none
+ * The name closest to `typed`, if a typo could explain the difference. Ties go to the first name.
+ * @param distance computes the edit distance. The caller supplies it, because core has no dependencies
  */
 export function nearestName(
   typed: string,
@@ -18,7 +18,7 @@ export function nearestName(
   let bestSlips = Math.min(2, Math.floor(typed.length / 3)) + 1;
   for (const name of names) {
     const edits = distance(lower, name.toLowerCase());
-    // Two swapped letters are two edits, but one slip.
+    // Two swapped letters are two edits, but only one typo.
     const slips = edits === 2 && lettersOf(typed) === lettersOf(name) ? 1 : edits;
     if (slips < bestSlips) [best, bestSlips] = [name, slips];
   }

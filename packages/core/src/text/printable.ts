@@ -1,2 +1,4 @@
-/** Replaces control characters with spaces, so that a stranger's text cannot control a terminal. */
+/**
+ * Replaces control characters with spaces, so that untrusted text cannot control a terminal.
+ */
 export const printable = (text: string): string => text.replaceAll(/\p{Cc}/gu, ' ');

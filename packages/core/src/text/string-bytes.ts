@@ -2,7 +2,7 @@
  * The memory that V8 takes for the characters of a string.
  */
 
-/** V8 answers immediately for a string of one byte a character. */
+/** V8 evaluates this pattern in constant time for a one-byte string. */
 const beyondLatin1 = /[\u0100-\uffff]/;
 
 /** One character beyond Latin-1 makes every character take two bytes. */

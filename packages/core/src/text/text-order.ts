@@ -1,5 +1,5 @@
 /**
- * The one order of texts: by UTF-16 code unit, the same on every machine and in every locale.
+ * The standard order of strings: by UTF-16 code unit, which is the same on every machine and in every locale.
  */
 
 /** A comparator for `toSorted`. */

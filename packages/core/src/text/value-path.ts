@@ -3,7 +3,7 @@
  * limit, `idempotencyKey`, `eachKey` and the fields of an index (docs/reference/editions.md#paths).
  */
 
-/** @param outer the name that has led to the holder */
+/** @param outer the name of the member that contains `holder` */
 type MemberOf = (holder: unknown, name: string, outer: string | undefined) => unknown;
 
 export const ownMemberOf = (holder: unknown, name: string): unknown =>
@@ -25,8 +25,8 @@ export function firstNamesOf(path: string): string[] {
 }
 
 /**
- * The value behind these steps; `undefined` if there is none. A member that has exactly the text of a step
- * comes first, since a form may have a field called `items[0]`.
+ * The value at the end of these steps; `undefined` if there is none. A member whose name is exactly the text
+ * of a step takes precedence, since a form may have a field called `items[0]`.
  */
 export function valueAtSteps(
   value: unknown,
@@ -47,7 +47,10 @@ export function valueAtSteps(
 
 const QUOTED = /\[(?:"[^"]*"|'[^']*')\]/gu;
 
-/** The parts of other languages' paths. Each pattern meets a path without its quoted names. */
+/**
+ * Syntax from other path languages, each with an explanation. Quoted names are removed before a path is
+ * matched.
+ */
 const FOREIGN: readonly (readonly [RegExp, string])[] = [
   [/\{\{|\$\{|^\{.*\}$/u, 'a path is not a template'],
   [/^\$(?:[.[]|$)|^\//u, 'a path begins with the name of a member'],
@@ -59,7 +62,9 @@ const FOREIGN: readonly (readonly [RegExp, string])[] = [
   [/^\.|\.\.|\.$/u, 'a dot stands between two names'],
 ];
 
-/** Why the text is not the path that its author means, as a clause; `undefined` if it can be read. */
+/**
+ * Explains, as a clause, why the path would not work as its author intended; `undefined` if the path is fine.
+ */
 export function findPathError(path: string): string | undefined {
   const plain = path.replaceAll(QUOTED, '[0]');
   const [, error] = FOREIGN.find(([pattern]) => pattern.test(plain)) ?? [];
