@@ -18,7 +18,7 @@ test('a task waits for the task before it, and runs even if that task fails', as
   expect(await results).toMatchObject([{ reason: 'no' }, { value: 3 }]);
 });
 
-/** `entered` gives the names of those who have received a place so far, in that order. */
+/** `entered` returns the names of the users that have been given a slot so far, in order. */
 function usersOf(limiter: Limiter) {
   const names: string[] = [];
   return {

@@ -17,7 +17,7 @@ import {
 const clock = (counts: Readonly<Record<string, number>>): VectorClock =>
   new Map(Object.entries(counts));
 
-/** Every clock over two writers with counts up to two, absent and zero told apart. */
+/** Every clock over two writers with counts up to two. A missing entry and a zero are separate cases. */
 const universe: readonly VectorClock[] = [undefined, 0, 1, 2].flatMap((a) =>
   [undefined, 0, 1, 2].map(
     (b) =>

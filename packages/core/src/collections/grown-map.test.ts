@@ -4,7 +4,7 @@ import { GrownMap } from './grown-map.ts';
 
 const key = fc.integer({ min: 0, max: 12 });
 const step = fc.record({
-  /** Which of the maps so far the next one grows from. */
+  /** Selects the earlier map from which the next map is derived. */
   from: fc.nat(),
   sets: fc.array(fc.tuple(key, fc.nat()), { maxLength: 5 }),
 });

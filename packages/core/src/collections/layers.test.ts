@@ -1,4 +1,4 @@
-// Layered sets and maps beside plain ones, in versions that branch off each other.
+// Compares layered sets and maps with plain ones, across versions that branch from each other.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { entriesBeyond, joinedMap, mapSum } from './layered-map.ts';

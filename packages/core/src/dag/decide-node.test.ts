@@ -1,4 +1,4 @@
-// When a node runs, and the warnings of saving about that.
+// Tests when a node runs, and the related warnings when a DAG is saved.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isErrorEdge } from './condition.ts';
@@ -65,7 +65,7 @@ function warningsOf(edges: readonly DagEdge[]) {
   return edgeWarningsOf({ nodes, edges }, () => SIGNATURE);
 }
 
-/** Such as `a b.needed result.ok`. A first `!` or `?` says that it is required, or that it is not. */
+/** Parses an edge such as `a b.needed result.ok`. A leading `!` sets `required` to true, and `?` to false. */
 function edgeOf(text: string): DagEdge {
   const [, mark, from = '', to = '', parameter, when] =
     /^([!?])?(\w+) (\w+)(?:\.(\w+))?(?: (.+))?$/u.exec(text) ?? [];
@@ -127,7 +127,7 @@ const WHEN = [
   'error',
   "error.name == 'A'",
 ];
-/** One for each set of those conditions that can hold together. */
+/** One outcome for each combination of those conditions that can hold together. */
 const OUTCOMES: readonly NodeOutcome[] = [
   ...['0', '0.5', '1', '2', 'null', 'true'].map(
     (value) => ({ status: 'returned', value }) as const,
@@ -138,7 +138,7 @@ const OUTCOMES: readonly NodeOutcome[] = [
   })),
 ];
 
-/** The taken edges of every way through the nodes, by the rules that executors use. */
+/** The taken edges of every possible run, computed with the rules that executors use. */
 function waysOf(ids: readonly string[], edges: readonly DagEdge[]): (readonly DagEdge[])[] {
   let ways: (readonly DagEdge[])[] = [[]];
   for (const id of ids) {

@@ -1,4 +1,4 @@
-// Which keys can still be read behind an edge: by what is there, and by branches that meet it.
+// Tests which keys can still be read after an edge, by downstream nodes and by branches that join them.
 import { expect, test } from 'vitest';
 import type { NodeId } from '../base/ids.ts';
 import { keysReadAfter } from './keys-read-after.ts';

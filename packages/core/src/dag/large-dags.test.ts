@@ -7,7 +7,7 @@ import { validateDag } from './validate-dag.ts';
 import type { DagEdge, FunctionDefinition } from './dag.ts';
 
 const SIZE = 300;
-/** Far above what linear work needs, and far below the square. */
+/** Far above what a linear algorithm needs, and far below what a quadratic algorithm needs. */
 const READS_MAX = 30 * SIZE;
 
 const numbers = Array.from({ length: SIZE }, (_, index) => index);

@@ -1,4 +1,4 @@
-// What a restart of the cluster makes of a register with very many siblings.
+// Tests how a cluster restart compacts a register with very many siblings.
 import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { EMPTY_CLOCK, type VectorClock } from '../clock/vector-clock.ts';
@@ -17,7 +17,7 @@ const put = (writer: string, timestamp: number, context: VectorClock = EMPTY_CLO
     value: `"${writer}"`,
   });
 
-/** Each two siblings share a timestamp. */
+/** Each pair of siblings shares a timestamp. */
 const siblings = (count: number, from = 0): RegisterCapsule =>
   Array.from({ length: count }, (_, n) =>
     put(`w${from + n}`, 100 * (1 + ((from + n) >> 1))),

@@ -113,8 +113,8 @@ test.each(kinds)('[LAT5] version and dependencies of a %s follow its join', (kin
 });
 
 /**
- * A causal write is lost when it is neither in the register nor seen, over however many steps, by a
- * write that is.
+ * A causal write is lost if it is not in the register, and no write in the register has seen it, even
+ * transitively.
  */
 function lostWrites(steps: readonly HistoryStep[], keepsRule: boolean): readonly string[] {
   const { capsules, published } = playHistory('register', steps, keepsRule);
@@ -152,7 +152,7 @@ test('[CR11] [CR4] no causal write is lost as long as each writer publishes its 
   );
 });
 
-// b saw a's second write only, so its clock counts the first without ever having had it.
+// b saw only a's second write, so b's clock covers the first write although b never received it.
 test('[CR4] a writer that publishes a blind write alone loses the earlier one', () => {
   const steps: readonly HistoryStep[] = [
     write(0, 0, 'causal', true),

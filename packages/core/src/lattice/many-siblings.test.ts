@@ -1,4 +1,4 @@
-// Registers with very many writes: what the join answers, and how much it looks at for that.
+// Tests the result and the cost of joining registers with very many writes.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
@@ -14,7 +14,7 @@ import { LWW_WRITER, type RegisterCapsule, type RegisterWrite } from './capsule.
 import { clockOfWrite, joinRegisters } from './register-capsule.ts';
 
 interface Step {
-  /** Which of the writes before it each write has seen: those at whole multiples of this. */
+  /** A write has seen the earlier writes at whole multiples of this stride. */
   readonly stride: number;
   readonly isBlind: boolean;
   readonly isLww: boolean;
@@ -53,7 +53,7 @@ const isReplacedBy = (older: RegisterWrite, newer: RegisterWrite): boolean => {
   return countOf(newer.context, writer) >= (older.counter ?? older.timestamp);
 };
 
-/** The maximal writes, newest first, by the definition and nothing else. */
+/** The maximal writes, newest first, computed directly from the definition. */
 function maximal(writes: readonly RegisterWrite[]): RegisterCapsule {
   const once = [...new Map(writes.map((write) => [write.writer, write])).values()];
   const retained = once.filter((write) => !once.some((other) => isReplacedBy(write, other)));

@@ -1,5 +1,5 @@
-// Published joins that are no lattices, and the law that each breaks. They stay here so that nobody
-// brings them back.
+// Published joins that are not lattices, and the law that each breaks. These tests keep anybody from
+// reintroducing them.
 import { expect, test } from 'vitest';
 import { compareClocks, joinClocks, type VectorClock } from '../clock/vector-clock.ts';
 import { type Lattice, lawViolations } from '../testkit/lattice-laws.ts';

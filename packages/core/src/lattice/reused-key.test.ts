@@ -1,4 +1,4 @@
-// A deleted key is free: it may hold any kind of lattice, and nothing of what it was comes back.
+// A deleted key can be reused for any kind of lattice, and its old contents never reappear.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
@@ -17,7 +17,7 @@ import { withDependencies } from './with-dependencies.ts';
 
 const isSame = (a: Capsule, b: Capsule): boolean => compareCapsules(a, b) === 'same';
 
-/** Two kinds that have not seen each other deleted have no join; all others have to keep the laws. */
+/** Two kinds cannot be joined if neither has seen the other's delete. All other pairs must obey the laws. */
 function* brokenLaws(capsules: readonly Capsule[]): Generator<string> {
   const isSameJoin = (a: ReturnType<typeof joinCapsules>, b: typeof a): boolean =>
     isMismatch(a) || isMismatch(b) ? isMismatch(a) && isMismatch(b) : isSame(a, b);

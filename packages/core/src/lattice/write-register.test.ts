@@ -1,4 +1,4 @@
-// Which write each level makes of a put or a delete.
+// Tests which register write a put or a delete produces at each level.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allLevels, type ConsistencyLevel } from '../base/consistency-level.ts';

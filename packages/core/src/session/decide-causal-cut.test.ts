@@ -1,5 +1,5 @@
-// `causal-cut`: what an attempt reads is one version of each key, and together a causal cut, in
-// whatever order it reads.
+// At `causal-cut`, an attempt reads one version of each key, and these versions form a causal cut, regardless
+// of the order of the reads.
 import { expect, test } from 'vitest';
 import { NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
@@ -18,7 +18,7 @@ type Counts = Readonly<Record<string, number>>;
 
 const clock = (counts: Counts): VectorClock => new Map(Object.entries(counts));
 
-/** The last writer's dot over a context of the others. */
+/** Builds a version whose dot is the last entry of `counts`, and whose context is the other entries. */
 function version(counts: Counts, needs: Readonly<Record<string, Counts>> = {}): Capsule {
   const entries = Object.entries(counts);
   const [writer, counter] = entries.at(-1)!;

@@ -1,4 +1,4 @@
-// The decision itself: every rule is reachable, and asking again comes to an end.
+// Tests that every read rule is reachable, and that repeated calls of `decideRead` terminate.
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allLevels } from '../base/consistency-level.ts';

@@ -33,7 +33,7 @@ const at = (timestamp: number): Capsule =>
     value: String(timestamp),
   });
 
-/** `k{a:1,b:2} → …`: a causal version, the last writer's dot over a context of the others. */
+/** `k{a:1,b:2} → …`: a causal version. The last entry is its dot, and the other entries are its context. */
 function version(counts: Counts, needs: Readonly<Record<Key, Counts>> = {}): Capsule {
   const entries = Object.entries(counts);
   const [writer, counter] = must(entries.at(-1), 'a writer');
