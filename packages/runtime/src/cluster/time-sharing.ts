@@ -1,7 +1,7 @@
 /**
- * Sends this machine's time to the other machines just before each commit. A write that begins after the
- * commit was acknowledged then gets a later timestamp on every machine, even if a clock has changed its rate
- * since the last heartbeat (ADR 46).
+ * Sends this machine's time to the other machines just before a commit, at most once per
+ * `TIME_SHARED_EVERY_MS`. A write that begins after the commit was acknowledged then gets a later timestamp
+ * on every machine, even if a clock has changed its rate since the last heartbeat (ADR 46).
  */
 import type { MachineId } from '@stormglass/core';
 import type { MachineNetwork } from '../ports/machine-network.ts';
@@ -41,8 +41,8 @@ export class TimeSharing {
   }
 
   /**
-   * Wraps a transport so that the time is shared before each write. Used for the scheduler and the gateway,
-   * which send all new writes to storage.
+   * Wraps a transport so that it calls {@link share} before each write. Used for the scheduler and the
+   * gateway, which send all new writes to storage.
    */
   before(transport: Transport): Transport {
     const { backlogBytes, isTransferring, isLossless } = transport;

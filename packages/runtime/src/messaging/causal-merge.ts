@@ -11,8 +11,8 @@ import type { Causes, Source } from './causal-knowledge.ts';
 /** Limit on buffered entries. Above it, all are admitted regardless of order, to bound memory. */
 const BUFFERED_EVENTS_MAX = 50_000;
 /**
- * The maximum number of events admitted in one event-loop turn, although an entry is never split. A single
- * cause can release the thousands of events of a large commit.
+ * The maximum number of events admitted in one pass, although an entry is never split. A single cause
+ * can release the thousands of events of a large commit.
  */
 const EVENTS_PER_TURN_MAX = 300;
 

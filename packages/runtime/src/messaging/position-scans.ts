@@ -67,7 +67,8 @@ export function joinPositions(
     return { ...NO_POSITIONS, index };
   const compare = (a: string, b: string): number =>
     isDescending ? compareTexts(b, a) : compareTexts(a, b);
-  // Stop at the end of the shortest incomplete reply, because that node's keys would be missing beyond it.
+  // Stop at the earliest position where an incomplete reply ends, because that node's keys would be missing
+  // beyond that point.
   const [end] = all.flatMap((one) => one.end ?? []).toSorted(compare);
   const positions = all
     .flatMap((one) => one.positions)

@@ -34,7 +34,8 @@ export function mergeAnswers<Value>(
   answers: readonly ScannedKeys<Value>[],
   limit: number,
 ): ScannedKeys<Value> {
-  // Stop at the end of the shortest incomplete reply, because that node's keys would be missing beyond it.
+  // Stop at the earliest key where an incomplete reply ends, because that node's keys would be missing
+  // beyond that point.
   const [end] = answers
     .flatMap(({ entries, complete }) => (complete ? [] : entries.slice(-1)))
     .map(([key]) => key)

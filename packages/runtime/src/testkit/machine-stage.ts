@@ -39,7 +39,7 @@ export class StagedMachine {
   end: MachineEnd | undefined;
   controllerTerm: number | undefined;
   readonly conditions = new Map<string, string | undefined>();
-  /** The messages that the machine's roles have sent, including messages for its workers. */
+  /** The messages that the machine's roles have sent, and those that have arrived for its workers. */
   readonly sent: { readonly to: Address; readonly message: RoleMessage }[] = [];
   readonly roles = new Map<Address, Role>();
   link: { readonly self: MachinePeer; readonly listener: MachineNetworkListener } | undefined;

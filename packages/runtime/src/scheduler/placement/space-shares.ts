@@ -8,7 +8,7 @@ import type { Invocation } from '../state/invocation.ts';
 
 /** Workers that limited spaces cannot reserve: one for short calls, one for a long call of `main`. */
 const UNRESERVED_WORKERS = 2;
-/** The total number of workers for "runaways": spaces whose last invocation timed out. */
+/** The maximum number of workers for all "runaways" together: spaces whose last invocation timed out. */
 const RUNAWAY_WORKERS_MAX = 2;
 
 export class SpaceShares {

@@ -8,7 +8,7 @@ import { RecentCount } from './recent-count.ts';
 
 /** This many calls may always wait, however slowly the queue drains. */
 const WAITING_MIN = 10;
-/** A burst of this many calls is always accepted, however long they will take. */
+/** While a backlog is younger than `QUEUE_MS`, this many calls may wait, however long they will take. */
 const BURST_MIN = 250;
 /** The longest wait, in multiples of `QUEUE_MS`, for calls that arrived before an overload was detected. */
 const FIRST_WAIT_MAX = 4;

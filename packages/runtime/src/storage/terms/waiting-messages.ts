@@ -8,9 +8,9 @@ import type { RoleMessage } from '../../protocol/role-message.ts';
  * The stages of a starting node, in order.
  *
  * While `loading` its records, the node accepts nothing. While `reopening`, it serves reads but accepts no
- * writes until its prepared writes are restored. While `finishing` its recovered commits, it accepts only
- * writes to `main`, which has no quota that those commits would count against. Once `open`, it accepts
- * everything.
+ * writes until its prepared writes are restored. While `finishing` its recovered commits, it also accepts
+ * writes, but only to `main`, which has no quota that those commits would count against. Once `open`, it
+ * accepts everything.
  */
 export type Stage = 'loading' | 'reopening' | 'finishing' | 'open';
 
