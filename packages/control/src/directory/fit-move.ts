@@ -95,7 +95,8 @@ const answerOf = (node: ReturnType<typeof nodeAt>): string =>
   canonicalJson(node?.wait?.answer ?? null);
 
 /**
- * Maps the resume values that arrived before their waits to the new paths, or explains why they do not fit.
+ * Maps the resume values that no segment has been given yet to the new paths, or explains why they do not
+ * fit.
  */
 function keptAfter({
   run,

@@ -192,8 +192,9 @@ export class Dispatch {
   }
 
   /**
-   * The queue uses at most half of the capacity, so that synchronous callers are still served. Long runs may
-   * occupy all of that half, so a line with almost no running runs may use up to three quarters.
+   * The queue normally uses half of the capacity, so that synchronous callers are still served. Long runs may
+   * occupy all of that half, so a line with almost no running runs may start one until three quarters of the
+   * capacity are in use.
    */
   #hasPlace(line: Line): boolean {
     const { space, schedulers, capacity = INVOCATIONS_MAX } = this.#deps;
