@@ -14,10 +14,13 @@ const litLine = (page: Page) => page.getByTestId('read-rule').locator('[aria-cur
 const present = (page: Page, title: string) =>
   page.getByRole('region', { name: title }).getByRole('link', { name: 'Present' }).click();
 
-const [LIVE, ROUND, QUESTION, LAB, END] = [9, 11, 19, 20, 25];
-const PRESSES_WITHOUT_CLASS = 51;
+const [LIVE, ROUND, QUESTION, LAB, END] = [9, 12, 20, 22, 27];
+const PRESSES_WITHOUT_CLASS = 54;
 /** A student who sees only the projector has to meet these. */
-const TERMS = 'anna scheduler lattice commutative associative idempotent vector session'.split(' ');
+const TERMS = [
+  ...'anna scheduler lattice commutative associative idempotent vector session'.split(' '),
+  'consistency level',
+];
 
 coldTest(
   'without a class, one key plays the whole lecture, and every slide can be read',
@@ -45,9 +48,11 @@ coldTest(
       }
       if (item === LAB)
         await expect(page.getByTestId('slide-text')).toContainText(
-          `thread on w2 reads questions and gets ${due === 'Continue' ? '["When?"]' : '[]'}`,
+          `thread, on worker w2, reads questions and gets ${due === 'Continue' ? '["When?"]' : '[]'}`,
         );
       if (item === LIVE || item === LAB) await expect(page.getByRole('button')).toHaveCount(1);
+      if (due === 'Reveal') await expect(page.getByRole('main')).not.toContainText('each key once');
+      else await expect(page.getByRole('group', { name: 'Store' }).getByText('?')).toHaveCount(0);
       await expectReadable(page);
       for (const text of await litLine(page).locator('> i').allTextContents())
         shown.add(`${item}: line ${text}`);
@@ -62,13 +67,13 @@ coldTest(
     );
     expect([...shown]).toEqual(
       expect.arrayContaining([
-        '10: A has the ferry’s time',
-        '12: Lost update',
-        '16: Concurrent',
-        '17: line 4',
+        '11: A has the ferry’s time',
+        '13: Lost update',
+        '17: Concurrent',
         '18: line 4',
+        '19: line 4',
         `${LAB}: The search finds an answer without its question`,
-        `${LAB}: At Causal the rule holds`,
+        `${LAB}: At Causal the same order keeps the rule`,
       ]),
     );
     expect(TERMS.filter((term) => !words.includes(term))).toEqual([]);
@@ -137,7 +142,7 @@ coldTest('an address sends no traffic, and V shows the whole screen', async ({ p
   await expect(dueButton(page)).toHaveText('Send traffic');
   expect((await page.request.get('/api/v1/dags/shop')).status()).toBe(404);
   await page.keyboard.press('ArrowRight');
-  await expect(heading(page)).toContainText('never leave their worker', { timeout: 60_000 });
+  await expect(heading(page)).toContainText('of the reads never leave', { timeout: 60_000 });
   await expectAccessible(page, 'Live on a projector');
   await page.keyboard.press('v');
   await expect(page.getByTestId('caches-note')).toContainText('spared a trip to the store');

@@ -6,6 +6,7 @@ import { Route, Switch, useRoute, useSearchParams } from 'wouter';
 import { SEARCHING } from '../base/address/addresses.ts';
 import { useMayChange } from '../base/backend/use-rights.ts';
 import { BundleDrop } from '../author/bundles/BundleDrop.tsx';
+import { LiveOpening } from './projector/LiveOpening.tsx';
 import { SignInGate } from './SignInGate.tsx';
 import { Region } from '../base/ui/Region.tsx';
 import { TypeAhead } from '../base/ui/TypeAhead.tsx';
@@ -192,7 +193,9 @@ function ServerScreens() {
         <Route path="/d/:name/live">
           {({ name }) =>
             query.get('present') === '1' && !isNarrow ? (
-              <LiveSlide key={name} name={name} />
+              <Suspense fallback={<LiveOpening />}>
+                <LiveSlide key={name} name={name} />
+              </Suspense>
             ) : (
               <LiveScreen key={name} name={name} />
             )

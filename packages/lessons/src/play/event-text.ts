@@ -53,12 +53,12 @@ const linkStates = { hold: 'stalls', lose: 'is down', heal: 'works again' };
 export function stageText(step: StageLine): string {
   switch (step.kind) {
     case 'init':
-      return `The store has ${step.key}`;
+      return `The store begins with a value for ${step.key}`;
     case 'write':
     case 'erase':
       return `Somebody ${step.kind}s ${step.key}`;
     case 'warm':
-      return `Somebody reads ${step.keys.join(' and ')}`;
+      return `Another run on ${step.worker} reads ${step.keys.join(' and ')}`;
     case 'evict':
       return `Worker ${step.worker} forgets ${step.keys.join(' and ')}`;
     case 'push':

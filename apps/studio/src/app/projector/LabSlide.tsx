@@ -53,13 +53,18 @@ function Found({ experiment, show, title }: FoundProps) {
   const isRemedy = showingIndex > 0;
   const level = levelWords(showing.level);
   const tone = isRemedy ? 'good' : 'bad';
+  const rule = experiment.rule?.title;
+  const broken = rule
+    ? `The rule “${rule}” is broken`
+    : `The rule is broken: ${breachOf(verdict)[1]}`;
+  const kept = rule ? `The rule “${rule}” holds` : 'The rule holds';
   return (
     <ProjectorSlide
-      headline={isRemedy ? `At ${level} the rule holds` : title}
+      headline={isRemedy ? `At ${level} the same order keeps the rule` : title}
       origin="Simulation"
       text={
         <>
-          In {isRemedy ? 'the same' : 'this'} interleaving,{' '}
+          In {isRemedy ? 'the same' : 'this'} order,{' '}
           {accessSentencesOf(showing.last, verdict).map(([start, key, end], at) => (
             <span key={at}>
               {at > 0 && (
@@ -88,7 +93,7 @@ function Found({ experiment, show, title }: FoundProps) {
               {!isPlaying && (
                 <Ending tone={tone}>
                   <OutcomeMark tone={tone} />
-                  {isRemedy ? 'The rule holds' : `The rule is broken: ${breachOf(verdict)[1]}`}
+                  {isRemedy ? kept : broken}
                 </Ending>
               )}
             </>

@@ -10,6 +10,7 @@ import { useMayMove } from '../../base/picture/Motion.tsx';
 import { ReadBar } from '../../base/run/marks/ReadBar.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { shortValue } from '../../base/text/short-value.ts';
+import { useTraffic } from '../../base/traffic/traffic-store.ts';
 import { Mark } from '../../base/ui/Mark.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { isSampled, rateText } from '../../inspect/live/figures.ts';
@@ -18,6 +19,7 @@ import { mediansOf } from '../../inspect/live/spared-text.ts';
 import { TrafficPicture } from '../../inspect/live/TrafficPicture.tsx';
 import { useFigures } from '../../inspect/live/use-figures.ts';
 import { hitsOf, type NodePlace, placesOf, runRateOf, withoutWrites } from './live-view.ts';
+import { LIVE_QUESTION } from './LiveOpening.tsx';
 import { ProjectorSlide } from './ProjectorSlide.tsx';
 import styles from './Projector.module.css';
 
@@ -166,14 +168,24 @@ export function LiveSlide({ name }: { readonly name: string }) {
   const failure = problem ?? figures.problem;
   const reads = traffic && hitsOf(traffic.nodes, traffic.spared?.misses);
   const places = dag && (traffic?.caches?.length ?? 0) <= CACHES_MAX ? placesOf(dag) : undefined;
-  const withoutReads = traffic?.judged ? 'No counted run has read a key' : 'No reads to count yet';
+  const sent = useTraffic();
+  const isWaiting = !traffic?.runs && !sent?.failed && sent?.status !== 'ended';
+  const withoutReads = traffic?.judged ? 'No counted run has read a key' : LIVE_QUESTION;
   return (
     <ProjectorSlide
       figure={reads && `${isSampled(traffic) ? 'About ' : ''}${reads.share}`}
       headline={reads ? 'of the reads never leave their worker' : withoutReads}
       origin="Real runs"
       text={
-        failure ? <b role="alert">{failure.detail}</b> : traffic && <Words {...{ name, traffic }} />
+        failure ? (
+          <b role="alert">{failure.detail}</b>
+        ) : traffic && !isWaiting ? (
+          <Words {...{ name, traffic }} />
+        ) : (
+          <>
+            Waiting for runs of the DAG <code>{name}</code>, on this server…
+          </>
+        )
       }
       isBusy={traffic === undefined && failure === undefined}
     >

@@ -199,7 +199,8 @@ export function labTripOf(play: PlayResult): StageTrip | undefined {
     );
     if (write === undefined) continue;
     const { worker, key } = write;
-    messages.push({ worker, key, value: textOfValues(write), mark: 'write', to: 'store' });
+    const [value, card] = [textOfValues(write), cardIdOf(write)];
+    messages.push({ worker, key, value, mark: 'write', to: 'store', card });
   }
   const access = play.accesses.findLast((candidate) => candidate.step === play.steps.length);
   if (access === undefined) return messages.length > 0 ? { id, messages } : undefined;
@@ -231,7 +232,7 @@ export function accessSentencesOf(play: PlayResult, { witnesses }: Verdict): Acc
   return (named.length > 0 ? named : kept).slice(-TOLD_ACCESSES_MAX).map((access) => {
     const { run, node, key, worker } = access;
     const isShared = kept.some((other) => other.node === node && other.run !== run);
-    const who = `${isShared ? `${run}’s ` : ''}${node} on ${worker}`;
+    const who = `${isShared ? `${run}’s` : 'the'} function ${node}, on worker ${worker},`;
     if (!isRead(access)) return [`${who} writes ${textOfValues(access)} to `, key, '.'];
     const record = recordOf(play, access);
     const origin = record ? `, from ${originWords(record)}` : '';

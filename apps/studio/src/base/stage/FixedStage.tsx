@@ -6,6 +6,7 @@ import {
   messageDelayMsOf,
   messagesWithin,
   type StageFrame,
+  type StageMessage,
   type StageTrip,
 } from './stage-frame.ts';
 import { functionsHeightEmOf, type StageLayout } from './stage-layout.ts';
@@ -99,8 +100,25 @@ export function FixedStage(props: FixedStageProps) {
             const { worker, cards, isFolded } = column;
             const messages = frame.messages.filter((message) => message.worker === worker);
             const moving = trip?.messages.findLast((message) => message.worker === worker);
+            const shown = moving ? [moving] : messagesWithin(messages, messagesEm);
+            const pillsOf = (direction: StageMessage['to']) =>
+              shown
+                .filter(({ to }) => to === direction)
+                .map((message, at) => (
+                  <Message
+                    key={moving ? trip?.id : at}
+                    message={message}
+                    roomEm={messagesEm}
+                    timing={moving && timing}
+                  />
+                ));
+            const commits = shown.filter(({ to }) => to === 'store');
             return (
-              <div key={worker} className={styles['column']}>
+              <div
+                key={worker}
+                className={styles['column']}
+                data-commits={commits.length > 0 || undefined}
+              >
                 <div className={styles['stack']} data-folded={isFolded || undefined}>
                   {cards.map((card) => (
                     <FunctionCard
@@ -108,6 +126,7 @@ export function FixedStage(props: FixedStageProps) {
                       card={card}
                       frame={frame.cards.get(card.id)}
                       isFolded={isFolded}
+                      isCommitting={commits.some((commit) => commit.card === card.id)}
                     />
                   ))}
                 </div>
@@ -121,13 +140,8 @@ export function FixedStage(props: FixedStageProps) {
                     className={styles['messages']}
                     data-held={messages.some(({ isHeld }) => isHeld) || undefined}
                   >
-                    {moving && timing ? (
-                      <Message key={trip?.id} message={moving} timing={timing} />
-                    ) : (
-                      messagesWithin(messages, messagesEm).map((message, at) => (
-                        <Message key={at} message={message} />
-                      ))
-                    )}
+                    {pillsOf('cache')}
+                    {commits.length > 0 && <span>{pillsOf('store')}</span>}
                   </div>
                 </div>
               </div>

@@ -7,7 +7,9 @@ import { RunBadge, StateTag } from '../step-picture/Tags.tsx';
 import { Mark } from '../ui/Mark.tsx';
 import {
   type CardFrame,
+  COMMIT_LABEL,
   linesAround,
+  messageWidthEmOf,
   type StageCopy,
   type StageLine,
   type StageMessage,
@@ -51,9 +53,11 @@ interface FunctionCardProps {
   readonly card: PlacedCard;
   readonly frame: CardFrame | undefined;
   readonly isFolded: boolean;
+  /** A line leads from this card to the store, for the write that is being shown. */
+  readonly isCommitting: boolean;
 }
 
-export function FunctionCard({ card, frame, isFolded }: FunctionCardProps) {
+export function FunctionCard({ card, frame, isFolded, isCommitting }: FunctionCardProps) {
   const { id, person, look, name, worker, shownLines, entry } = card;
   const lines = frame ? linesAround(frame, shownLines) : [];
   const title = `${name} on ${worker}`;
@@ -68,6 +72,7 @@ export function FunctionCard({ card, frame, isFolded }: FunctionCardProps) {
       data-absent={frame === undefined || undefined}
       data-current={frame?.isCurrent || undefined}
       data-lines={shownLines}
+      data-commits={isCommitting || undefined}
       data-testid="step-code"
     >
       {entry && <ChevronRight data-entry={entry} aria-hidden />}
@@ -173,23 +178,29 @@ export function Tile({
 
 interface MessageProps {
   readonly message: StageMessage;
+  /** The width of its column. */
+  readonly roomEm: number;
   /** Set while the message travels. */
-  readonly timing?: CSSProperties;
+  readonly timing?: CSSProperties | undefined;
 }
 
-export function Message({ message: { key, value, mark, to, isHeld }, timing }: MessageProps) {
+export function Message({ message, roomEm, timing }: MessageProps) {
+  const { key, value, mark, to, isHeld } = message;
+  const isCommit = to === 'store';
   return (
     <b
       className={styles['message']}
       style={timing}
-      title={`${key}, to the ${to}`}
+      title={isCommit ? `The scheduler commits ${key}` : `${key}, from the store to the cache`}
+      data-commit={isCommit || undefined}
       data-mark={mark}
       data-to={timing && to}
       data-held={isHeld || undefined}
       data-testid="message"
     >
       {isHeld ? <small>waiting:</small> : <Mark kind={mark} />}{' '}
-      <span className="ellipsis">{value}</span>
+      <span className="ellipsis">{value}</span>{' '}
+      {isCommit && messageWidthEmOf(message) <= roomEm && <small>{COMMIT_LABEL}</small>}
     </b>
   );
 }

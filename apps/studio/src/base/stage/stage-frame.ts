@@ -35,7 +35,7 @@ export interface StageTile extends StageCopy {
   readonly isCurrent?: boolean;
 }
 
-/** A value on its way between a cache and the store. */
+/** A value on its way from the store to a cache, or a write that the scheduler commits to the store. */
 export interface StageMessage {
   readonly worker: string;
   readonly key: string;
@@ -43,6 +43,8 @@ export interface StageMessage {
   readonly mark: MarkKind;
   readonly to: 'cache' | 'store';
   readonly isHeld?: boolean;
+  /** For a write: the id of the card that it leaves from. It goes around the cache, which never writes. */
+  readonly card?: string;
 }
 
 export interface StageFrame {
@@ -86,12 +88,18 @@ export function linesAround({ lines, focus }: CardFrame, count: number): readonl
   return lines.slice(start, start + count);
 }
 
+/** The stage has no place for the scheduler, so each write names it. */
+export const COMMIT_LABEL = 'via scheduler';
+
+/** An estimate, since the stage is laid out before it is drawn. */
+export const messageWidthEmOf = ({ value, isHeld, to }: StageMessage): number =>
+  3 + 0.58 * value.length + (isHeld ? 3 : 0) + (to === 'store' ? 0.48 * COMMIT_LABEL.length : 0);
+
 /** The newest messages that fit side by side into a column of this width, and at least one. */
 export function messagesWithin(messages: readonly StageMessage[], widthEm: number): StageMessage[] {
-  const widthOf = ({ value, isHeld }: StageMessage) => 3 + 0.58 * value.length + (isHeld ? 3 : 0);
   return messages.filter(
     (_, at) =>
       at === messages.length - 1 ||
-      messages.slice(at).reduce((sum, message) => sum + widthOf(message), 0) <= widthEm,
+      messages.slice(at).reduce((sum, message) => sum + messageWidthEmOf(message), 0) <= widthEm,
   );
 }

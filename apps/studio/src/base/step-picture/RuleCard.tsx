@@ -38,6 +38,8 @@ const ENTRIES_MAX = 3;
 export interface KeyVersions {
   /** `undefined` if no read or write shows the value of exactly this version. */
   readonly valueOf: (version: VersionVector) => string | undefined;
+  /** Whether the value alone tells this version from the others, so that its timestamp can be left out. */
+  readonly isKnownByValue?: (version: VersionVector) => boolean;
 }
 
 /** A version with its value, if that is known and short. */
@@ -52,10 +54,12 @@ export function ValuedVersion({
   readonly isInTable?: boolean;
 }) {
   const value = Object.keys(version).length === 0 ? 'nothing' : of.valueOf(version);
+  const hasValue = value !== undefined && value.length <= VALUE_LENGTH_MAX;
+  const needsVector = !isInTable && !(hasValue && of.isKnownByValue?.(version));
   return (
     <>
-      {value !== undefined && value.length <= VALUE_LENGTH_MAX && <b>{value}</b>}{' '}
-      {!isInTable && Object.keys(version).length > 0 && (
+      {hasValue && <b>{value}</b>}{' '}
+      {needsVector && Object.keys(version).length > 0 && (
         <FittedVector version={version} entriesMax={ENTRIES_MAX} isInline />
       )}
     </>

@@ -1,4 +1,4 @@
-/** The time of f(g(x)): the published figures and ours, each side on its own scale. */
+/** The time of `square(increment(x))`: the published figures and ours, each side on its own scale. */
 import { composition } from 'virtual:measured-reads';
 import { type CompositionPart, figureText, headlineOf, sidesOf } from './composition-view.ts';
 import frame from './Frame.module.css';

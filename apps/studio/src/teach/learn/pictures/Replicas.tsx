@@ -170,6 +170,15 @@ export function Replicas({ story, storyKey, past, coming, messagesIndex, heading
             </div>
           ))}
           <Ring replicas={replicas} name={storyKey} />
+          <p className={styles['legend']}>
+            A key’s place on the ring picks its <b>owner</b>.
+            {writers.length > 0 && (
+              <span>
+                {' '}
+                {writers.join(', ')}: each worker’s <b>share</b> of the total.
+              </span>
+            )}
+          </p>
         </div>
       </div>
     </div>

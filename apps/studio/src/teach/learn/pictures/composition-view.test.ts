@@ -28,7 +28,7 @@ it.each([
   ],
   [{ Stormglass: 3 }, 'milliseconds', ''],
 ])('computes the headline and the finding from %j', (measured, headline, finding) => {
-  expect(headlineOf(figuresWith(measured), 'all')).toBe(`f(g(x)) takes ${headline}`);
+  expect(headlineOf(figuresWith(measured), 'all')).toBe(`Stormglass takes ${headline}`);
   expect(sidesOf(figuresWith(measured), 'all')[1]?.finding).toBe(finding);
 });
 

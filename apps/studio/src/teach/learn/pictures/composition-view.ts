@@ -1,4 +1,4 @@
-/** The bars of f(g(x)), and the sentences that follow from the evaluation's figures. Pure. */
+/** The bars of `square(increment(x))`, and the sentences that follow from the evaluation's figures. Pure. */
 import type { PictureBlock } from '@stormglass/lessons';
 import type { CompositionFigures, Latency } from 'virtual:measured-reads';
 
@@ -104,7 +104,7 @@ export function headlineOf(
   const [ownMs = Number.NaN, otherMs] = ['Stormglass', 'workerd'].map((name) =>
     medianOf(measured, name),
   );
-  const start = `f(g(x)) takes ${ownMs < 1 ? 'under a millisecond' : 'milliseconds'}`;
+  const start = `Stormglass takes ${ownMs < 1 ? 'under a millisecond' : 'milliseconds'}`;
   if (otherMs === undefined) return start;
   const verdict =
     ownMs / otherMs >= EQUAL_RATIO

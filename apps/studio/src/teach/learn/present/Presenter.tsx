@@ -79,7 +79,11 @@ export function Presenter({ lesson, onLeave, excerpt, isBegun = false }: Present
   const voted = useVote({ lesson: lesson.id, step });
   const vote = excerpt?.isTold ? REVEALED : voted;
   const isHidden = vote.status !== 'shown';
-  const script = useMemo(() => scriptOf(lesson, step, isHidden), [lesson, step, isHidden]);
+  const isTold = excerpt?.isTold === true;
+  const script = useMemo(
+    () => ({ ...scriptOf(lesson, step, isHidden), isTold }),
+    [lesson, step, isHidden, isTold],
+  );
   const [notes, openNotes] = useNotesWindow();
   const isAllowed = useMayPresent();
   const hasServer = useClass(mayPresent);

@@ -22,7 +22,7 @@ test('a told question keeps its premise, and gets its answer after its events', 
   const [headline, premise = ''] = wordsOf('likes-in-any-order', 5, { isTold: true });
   const [, whole = ''] = wordsOf('likes-in-any-order', 5, { isTold: true, isOver: true });
   expect(headline).toBe('The same news twice');
-  expect(premise).toContain('s3 tells s2 of');
+  expect(premise).toContain('reaches s2 again');
   expect(premise).not.toContain('13');
   expect(whole.startsWith(premise)).toBe(true);
   expect(whole).toContain('13.');

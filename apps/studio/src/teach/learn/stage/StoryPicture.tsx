@@ -13,7 +13,7 @@ import { levelWords } from '../../../base/text/levels.ts';
 import { cutOf } from './cut.ts';
 import { CutPicture } from './CutPicture.tsx';
 import { Replicas, StoryRule } from './late-parts.tsx';
-import { lastReadsOf, outcomeText, showsAnomaly } from './outcome.ts';
+import { lastReadsOf, narrationOf, outcomeText, showsAnomaly } from './outcome.ts';
 import { peopleIn } from './people.ts';
 import { joinIn, raceIn, type StoryWriteRow } from './race.ts';
 import { eventsOf } from './rows.ts';
@@ -43,12 +43,11 @@ interface StoryPictureProps {
 function Outcome({ scene, story, side, anomalies }: StoryPictureProps) {
   const past = scene.rows.slice(0, scene.event);
   const events = eventsOf(past, side);
-  const last = events.at(-1);
   const wrong = scene.stories.map((each, at) => showsAnomaly(each, eventsOf(past, at), anomalies));
   // Siblings lose no write but settle nothing either, so a tick would pass them off as the repair.
   const hasSiblings = lastReadsOf(events).some(({ siblings }) => siblings.length > 1);
   const isRepaired = wrong.includes(true) && past.length === scene.rows.length && !hasSiblings;
-  const narration = last?.caption ?? (last?.kind === 'stage' ? last.text : undefined);
+  const narration = narrationOf(events);
   const isOutcome = narration === undefined && scene.script.maskIndex === undefined;
   const tone = wrong[side] === true ? 'bad' : isRepaired ? 'good' : undefined;
   const text = isOutcome ? outcomeText(story, events) : narration;

@@ -30,7 +30,7 @@ const percent = (share: number): string => `${100 * share}%`;
 
 interface RowProps {
   readonly kind: TimingRow['kind'];
-  /** Absent while it would answer the step's question. */
+  /** Absent while it would answer the step's question. The row's description would too. */
   readonly timed: TimedRun | undefined;
   readonly longestMs: number;
 }
@@ -99,7 +99,7 @@ function Row({ kind, timed, longestMs }: RowProps) {
   return (
     <section className={styles['row']} aria-label={title}>
       <header>
-        <h2>{title}</h2> <span>{about}</span>{' '}
+        <h2>{title}</h2> <span>{timed && about}</span>{' '}
         <span>
           {timed === undefined
             ? '? trips'

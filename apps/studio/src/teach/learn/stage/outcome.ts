@@ -24,6 +24,16 @@ export function outcomeText(story: PlayedStory, events: readonly StoryEvent[]): 
   return values && `${personOf(story, reads[0]?.run)} has read ${values}`;
 }
 
+/** The caption of the last event, or its text if it has no card. The set-up is on the stage already. */
+export function narrationOf(events: readonly StoryEvent[]): string | undefined {
+  const last = events.at(-1);
+  if (last?.caption !== undefined || last?.kind !== 'stage') return last?.caption;
+  const isSetUp = events.every(
+    (event) => event.kind === 'stage' && ['init', 'warm'].includes(event.verb),
+  );
+  return isSetUp ? undefined : last.text;
+}
+
 /** Claims are about the end of a story, so one counts only when all that it depends on has been shown. */
 export function showsAnomaly(
   story: PlayedStory,

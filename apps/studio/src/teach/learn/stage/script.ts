@@ -34,6 +34,8 @@ export interface Script {
   readonly isBeforeQuestion?: boolean;
   /** A question about what has happened is open or comes next. Siblings or a verdict would answer it. */
   readonly hidesVerdict?: boolean;
+  /** A lecture tells the answers, so nobody votes and no value is masked. */
+  readonly isTold?: boolean;
   /** The lesson has introduced the causal cut, so the step draws it. */
   readonly opensCut?: boolean;
   readonly versions?: VersionsBlock | undefined;

@@ -6,10 +6,12 @@ import { assert, expect, test } from 'vitest';
 import { linesAround } from '../../../base/stage/stage-frame.ts';
 import { lookOf } from '../../../base/stage/stage-layout.ts';
 import { lessonText, lessonTexts } from '../testkit/lesson-text.ts';
+import { narrationOf } from './outcome.ts';
 import { restOf } from './playback.ts';
 import { type Scene, sceneOf } from './scene.ts';
-import { scriptOf } from './script.ts';
+import { scriptOf, wholeScript } from './script.ts';
 import { storyFrameOf } from './story-frame.ts';
+import { versionsOf } from './story-session.ts';
 
 function lessonOf(text: string): Lesson {
   const parsed = parseLesson(text);
@@ -125,6 +127,42 @@ test('siblings are hidden only where they would answer the question', async () =
     'sign=?',
   ]);
   expect((await wordsAt('two-signs-at-once', 3)).copies).toContain('sign=late | storm');
+});
+
+test('a lecture that tells the answer masks nothing before it', async () => {
+  const scene = await sceneAt(lessonOf(lessonText('two-signs-at-once')), 2);
+  const signOf = (isTold: boolean) =>
+    frameOf({ ...scene, script: { ...scene.script, isTold } }).tiles.get('sign');
+  expect(signOf(false)).toMatchObject({ value: '?', note: 'hidden until the answer' });
+  expect(signOf(true)).toMatchObject({ value: 'late | storm', note: undefined });
+});
+
+test('a write leaves from the last function of its run, and a fetch from no function', async () => {
+  const lines = ['init x=1', 'ann.f@A put y=2', 'ann.g@B get x'];
+  const { messages } = frameOf(await sceneOf(wholeScript(lines, 'lww'), ['lww'], play));
+  expect(messages.map(({ key, to, card }) => [key, to, card])).toEqual([
+    ['x', 'cache', undefined],
+    ['y', 'store', 'Ann.g@B'],
+  ]);
+});
+
+test('the set-up of a story has no caption, and the same line has one later on', async () => {
+  const { events } = await play(['init x=1', 'warm B:x', 'ann.f@A get x', 'warm C:x'], 'lww');
+  expect(events.map((_, at) => narrationOf(events.slice(0, at + 1)))).toEqual([
+    undefined,
+    undefined,
+    undefined,
+    'Another run on C reads x',
+  ]);
+});
+
+test.each([
+  ['lww', '2', true],
+  ['lww', '1', false],
+  ['causal', '2', false],
+] as const)('at %s, the value %s after a 1 names its version: %s', async (level, value, names) => {
+  const story = await play(['init x=1', `ann.f@A put x=${value}`], level);
+  expect(versionsOf(story, 'x').isKnownByValue?.(story.versions.at(-1)!.vector)).toBe(names);
 });
 
 test('an update waits until its push, and a write that loses is still sent', async () => {

@@ -118,7 +118,8 @@ export function storyFrameOf(scene: Scene, story: PlayedStory, side: number): St
   const race = script.hidesVerdict || hasVectors ? undefined : raceIn(story, events);
 
   const storedOf = (key: string) => copies.find((copy) => !copy.machine && copy.key === key);
-  const isHidden = ({ siblings }: StoryCopy) => script.hidesVerdict === true && siblings.length > 1;
+  const isHidden = ({ siblings }: StoryCopy) =>
+    script.hidesVerdict === true && !script.isTold && siblings.length > 1;
   const shownOf = (copy: StoryCopy, isInStore: boolean): StageCopy => {
     if (isHidden(copy)) return { value: MASKED_VALUE };
     const { version, machine, shares, siblings, value } = copy;
@@ -151,7 +152,8 @@ export function storyFrameOf(scene: Scene, story: PlayedStory, side: number): St
     if (worker === undefined) {
       // Until the replicas exist, the first one's tile stands for the store.
       const [first] = story.events.at(-1)?.replicas.filter((replica) => replica.key === key) ?? [];
-      tiles.set(first ? tileNameOf(first) : key, shown);
+      const note = isHidden(copy) ? 'hidden until the answer' : undefined;
+      tiles.set(first ? tileNameOf(first) : key, { ...shown, note });
       continue;
     }
     caches.set(worker, (caches.get(worker) ?? new Map<string, StageCopy>()).set(key, shown));

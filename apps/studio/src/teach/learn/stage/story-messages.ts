@@ -36,7 +36,7 @@ export function copiesAfter(story: PlayedStory, index: number): readonly StoryCo
   ];
 }
 
-/** A run's writes go to the store together: at a flush, or after its last line. */
+/** The scheduler commits a run's writes together: at a flush, or after its last line. */
 function writesCommittedBy({ events, facts }: PlayedStory, event: StoryEvent): StoryEvent[] {
   if (event.kind === 'stage') return [];
   const own = events.filter((other) => other.kind !== 'stage' && other.run === event.run);
@@ -48,6 +48,11 @@ function writesCommittedBy({ events, facts }: PlayedStory, event: StoryEvent): S
   const flushed = attempt.findLastIndex((other) => other.kind === 'flush' && other !== event);
   return attempt.slice(flushed + 1).filter(({ kind }) => kind === 'write');
 }
+
+const cardOf = (story: PlayedStory, event: StoryEvent): string =>
+  event.kind === 'stage'
+    ? ''
+    : cardIdOf(personOf(story, event.run), event.node, event.machine ?? '');
 
 export function messagesOf(story: PlayedStory, event: StoryEvent): StoryMessage[] {
   const index = story.events.indexOf(event);
@@ -83,6 +88,7 @@ export function messagesOf(story: PlayedStory, event: StoryEvent): StoryMessage[
       value: valueText(write.value),
       mark: write.value?.startsWith('+') ? 'merge' : 'write',
       to: 'store',
+      card: cardOf(story, event),
       write,
     })),
   ];
@@ -92,7 +98,7 @@ export function tripOf(story: PlayedStory, event: StoryEvent): StageTrip {
   const trip = { id: `${story.level} ${event.id}`, messages: messagesOf(story, event) };
   if (event.kind !== 'read' && event.kind !== 'write') return trip;
   const worker = event.machine ?? '';
-  const card = cardIdOf(personOf(story, event.run), event.node, worker);
+  const card = cardOf(story, event);
   const kind = event.kind !== 'read' ? 'write' : event.outcome === 'hit' ? 'hit' : 'miss';
   return { ...trip, access: { card, worker, kind } };
 }

@@ -1,5 +1,6 @@
 /** The session and the read of a story's event. Pure. */
 import type { VersionVector } from '@stormglass/contract';
+import { LWW_WRITER } from '@stormglass/core';
 import type { PlayedStory } from '@stormglass/lessons';
 import { identityOf } from '../../../base/clock-glyph/vector-columns.ts';
 import type { KeyVersions } from '../../../base/step-picture/RuleCard.tsx';
@@ -72,5 +73,8 @@ export function versionsOf(story: PlayedStory, key: string): KeyVersions {
     // The write of a counter has its amount, and not the total.
     return value === undefined || value.startsWith('+') ? undefined : valueText(value);
   };
-  return { valueOf };
+  const isKnownByValue = (version: VersionVector) =>
+    Object.keys(version).every((writer) => writer === LWW_WRITER) &&
+    written.filter(({ value }) => valueText(value) === valueOf(version)).length === 1;
+  return { valueOf, isKnownByValue };
 }
