@@ -52,7 +52,7 @@ coldTest(
         );
       if (item === LIVE || item === LAB) await expect(page.getByRole('button')).toHaveCount(1);
       if (due === 'Reveal') await expect(page.getByRole('main')).not.toContainText('each key once');
-      else await expect(page.getByRole('group', { name: 'Store' }).getByText('?')).toHaveCount(0);
+      else await expect(page.getByTestId('picture').getByText('?', { exact: true })).toHaveCount(0);
       await expectReadable(page);
       for (const text of await litLine(page).locator('> i').allTextContents())
         shown.add(`${item}: line ${text}`);

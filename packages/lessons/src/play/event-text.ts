@@ -64,7 +64,7 @@ export function stageText(step: StageLine): string {
     case 'push':
       return pushText(step.keys, step.worker);
     case 'replicate':
-      return `The store keeps ${step.key} on three replicas`;
+      return `Three replicas keep ${step.key}`;
     case 'gossip':
       return `${step.from} tells ${step.to} about ${step.key}`;
     case 'late':

@@ -108,7 +108,7 @@ export function FixedStage(props: FixedStageProps) {
                   <Message
                     key={moving ? trip?.id : at}
                     message={message}
-                    roomEm={messagesEm}
+                    roomEm={hasRows ? Infinity : messagesEm}
                     timing={moving && timing}
                   />
                 ));

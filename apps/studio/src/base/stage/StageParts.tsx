@@ -178,7 +178,7 @@ export function Tile({
 
 interface MessageProps {
   readonly message: StageMessage;
-  /** The width of its column. */
+  /** The width of its column, or `Infinity` where it may take two rows. */
   readonly roomEm: number;
   /** Set while the message travels. */
   readonly timing?: CSSProperties | undefined;

@@ -25,6 +25,7 @@ import { BuyWall } from '../buy/BuyWall.tsx';
 import { isPacked } from '../page-parts.ts';
 import { type InLecture, LectureContext } from '../present/in-lecture.ts';
 import { placeIn } from '../present/presentation.ts';
+import { askedTextOf } from '../present/slide-words.ts';
 import { Presenter } from '../present/Presenter.tsx';
 import { openNewVote, watchVotes } from '../present/votes.ts';
 import { Prose } from '../prose/Prose.tsx';
@@ -66,7 +67,7 @@ function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
   useLeadAt(props, step);
   useLayoutEffect(() => goTo({ step }), [step]);
   const asked = answers && {
-    text: (plainText(prose.filter(({ kind }) => kind !== 'listing')) || item.title).slice(-1_000),
+    text: askedTextOf(item.title, prose),
     answers: answers.map(({ text }) => plainText(text).slice(0, 300)),
   };
   const subject = { lesson: `${lecture.id} ${number}`, step, asked };

@@ -56,6 +56,16 @@ export function slideWordsOf(step: Step, isTold: boolean, isOver: boolean): Slid
     : { headline: question, prose: withoutQuestion(prose, question) };
 }
 
+/** The longest question that the server takes for a vote. */
+const ASKED_LENGTH_MAX = 1_000;
+
+/** The text above the answers on a phone, for a lecture's own slide. A title can be the question. */
+export function askedTextOf(title: string, prose: Prose): string {
+  const text = plainText(prose.filter(({ kind }) => kind !== 'listing'));
+  const isInTitle = text === '' || (title.endsWith('?') && !text.includes('?'));
+  return (isInTitle ? title : text).slice(-ASKED_LENGTH_MAX);
+}
+
 /** The longest text above a stage. Every slide leaves room for it, so that the stage does not move. */
 export function longestTextOf({ steps, task }: Lesson, excerpt: Excerpt | undefined): string {
   const isTold = excerpt?.isTold === true;
