@@ -35,6 +35,7 @@ coldTest(
     await expect(heading(page)).toHaveText('Stateful serverless');
     const [notes] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('n')]);
     const outline = notes.getByRole('navigation', { name: 'Outline' });
+    await expect(outline).toHaveCSS('font-family', /Inter/u);
     const items = new Set<number>();
     const shown = new Set<string>();
     let words = '';
@@ -98,6 +99,13 @@ inRoom(
     for (const phone of phones) await expect(heading(phone)).toHaveText('Stateful serverless');
     const headlines: string[] = [];
     await playLecture(eva, async (item, due) => {
+      if (item === QUESTION && due === 'Reveal') {
+        // The phones get the presenter's place after the open question, as on a slow network.
+        await expect(phones[0]!.getByRole('radio')).toHaveCount(4);
+        await eva.keyboard.press('u');
+        await expect(phones[0]!.getByRole('radio')).toHaveCount(0);
+        await eva.keyboard.press('ArrowLeft');
+      }
       if (due === 'Reveal') {
         for (const phone of phones) await phone.getByRole('radio').nth(1).click();
         await expect(eva.getByRole('main')).toContainText(/3 of 3 (?:answers|have voted)/u);
@@ -156,6 +164,15 @@ coldTest('an address sends no traffic, and V shows the whole screen', async ({ p
   await expect(page.getByTestId('cache-w2')).toContainText('stale');
   await page.keyboard.press('v');
   await expect(dueButton(page)).toHaveText('Try to break it');
+});
+
+coldTest('a slider takes ↑ and ↓, and leaves → to the lecture', async ({ page }) => {
+  await page.goto('/learn/stateful-serverless?item=7&step=5');
+  const slider = page.getByRole('slider', { name: 'To the store and back' });
+  await slider.press('ArrowUp');
+  await expect(page.getByTestId('timing')).toContainText('a trip: 10 ms');
+  await slider.press('ArrowRight');
+  await expect(heading(page)).toHaveText('Scheduler, workers, caches, store');
 });
 
 const OWN = `---

@@ -61,7 +61,7 @@ inRoom(
     await expect(answers(eva).nth(1)).toHaveText('2 The baby, for family: the door is closed');
 
     await press(notes, 't');
-    await expect(footer(eva)).toContainText('Talk to your neighbour. 0 of 2.');
+    await expect(footer(eva)).toContainText('Talk to your neighbour. 0 of 2 voted.');
     await tern.getByRole('radio', { name: 'baby, for everyone' }).click();
     await gull.getByRole('radio', { name: 'for family', checked: false }).click();
     await expect(footer(eva)).toContainText('2 of 2');

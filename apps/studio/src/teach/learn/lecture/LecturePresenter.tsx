@@ -27,7 +27,7 @@ import { type InLecture, LectureContext } from '../present/in-lecture.ts';
 import { placeIn } from '../present/presentation.ts';
 import { askedTextOf } from '../present/slide-words.ts';
 import { Presenter } from '../present/Presenter.tsx';
-import { openNewVote, watchVotes } from '../present/votes.ts';
+import { openNewVote, useQuestionOnPhones, watchVotes } from '../present/votes.ts';
 import { Prose } from '../prose/Prose.tsx';
 import { goTo, placeStore, usePlace } from '../state/place-store.ts';
 import { navigate } from '../state/route.ts';
@@ -75,6 +75,7 @@ function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
     if (isReachedForward.current && asked) openNewVote(subject);
     isReachedForward.current = false;
   });
+  useQuestionOnPhones(subject);
   const move = (direction: 1 | -1) => {
     isReachedForward.current = direction > 0;
     const to = placeStore.getState().step + direction;

@@ -57,8 +57,8 @@ export function Aside() {
   );
   return (
     <>
-      <h2>Aside: {aside.length}</h2>
-      <p>{names.join(', ') || 'Everybody who is here is with you.'}</p>
+      <h2>Not following: {aside.length}</h2>
+      <p>{names.join(', ') || 'Everybody is on your slide.'}</p>
     </>
   );
 }

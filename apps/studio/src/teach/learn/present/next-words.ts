@@ -20,7 +20,8 @@ export function voteWords(vote: Vote, here: number): string {
   if (vote.status === 'ready') return 'Next: the class votes';
   if (vote.status === 'closed') return 'The vote is closed. N has the counts.';
   const { answered, total } = turnoutOf(vote, here);
-  const turnout = total === vote.hands.length ? 'H counts hands.' : `${answered} of ${total}.`;
+  const turnout =
+    total === vote.hands.length ? 'H counts hands.' : `${answered} of ${total} voted.`;
   return `${vote.isRepeat ? 'Talk to your neighbour. ' : ''}${turnout}`;
 }
 

@@ -13,6 +13,12 @@ function nameOf(event: KeyboardEvent): string {
   return key.length === 1 ? key.toLowerCase() : key;
 }
 
+/** A slide's slider keeps only ↑ and ↓. Otherwise one touch of it would stop → and the clicker. */
+const passesSlider = ({ target, key }: KeyboardEvent): boolean =>
+  target instanceof HTMLInputElement &&
+  target.type === 'range' &&
+  !['ArrowUp', 'ArrowDown'].includes(key);
+
 export const NEXT_KEYS = ['ArrowRight', 'PageDown', ' ', '.'];
 export const BACK_KEYS = ['ArrowLeft', 'PageUp'];
 
@@ -32,8 +38,8 @@ export function useKeys(
   useLayoutEffect(() => {
     const listen = (event: KeyboardEvent) => {
       const key = nameOf(event);
-      if (event.ctrlKey || event.metaKey || event.altKey || !isForStep(event) || !TAKEN.test(key))
-        return;
+      const isOurs = isForStep(event) || (only === undefined && passesSlider(event));
+      if (event.ctrlKey || event.metaKey || event.altKey || !isOurs || !TAKEN.test(key)) return;
       if (only?.includes(key) === false) return;
       event.preventDefault();
       if (!event.repeat || /^(?:Arrow|Page)/u.test(key))

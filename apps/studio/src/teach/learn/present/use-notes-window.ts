@@ -13,6 +13,8 @@ function furnish({ document: notes }: Window): void {
   style.textContent = rules.map(({ cssText }) => cssText).join('\n');
   notes.head.replaceChildren(style);
   notes.body.replaceChildren();
+  // `cssText` loses a shorthand that has a variable, if the rule also sets one of its longhands.
+  notes.body.style.font = 'var(--text-base) / 20px var(--font-text)';
   notes.title = 'Notes · Stormglass';
   notes.documentElement.lang = 'en';
   Object.assign(notes.documentElement.dataset, document.documentElement.dataset);

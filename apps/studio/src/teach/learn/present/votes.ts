@@ -3,9 +3,16 @@
  * adds the answers from the phones to the hands.
  */
 import type { QuestionState, QuestionStatus } from '@stormglass/contract';
+import { useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
 import { openQuestion, setQuestionStatus } from '../../../base/class/class-actions.ts';
-import { classStore, isSeekingClass, mayPresent } from '../../../base/class/class-store.ts';
+import {
+  classStore,
+  freeQuestionOf,
+  isSeekingClass,
+  mayPresent,
+  useClass,
+} from '../../../base/class/class-store.ts';
 
 export interface Subject {
   readonly lesson: string;
@@ -111,6 +118,23 @@ function setVoteStatus(subject: Subject, status: QuestionStatus): void {
 /** Opens a vote with its question, unless it has been held before. */
 export function openNewVote(subject: Subject): void {
   if (voteAt(subject).status === 'ready') setVoteStatus(subject, 'open');
+}
+
+/**
+ * Publishes a slide's open question again if the phones have put it away. They do so when the presenter's
+ * place arrives after the question, and the two travel by different connections.
+ */
+export function useQuestionOnPhones(subject: Subject): void {
+  const isOpen = useVote(subject).status === 'open';
+  const passedBy = useClass((state) => {
+    const { question, lead, isLeading } = state;
+    const isOwn = question?.status === 'open' && question.text === subject.asked?.text;
+    const isPassed = subject.asked && isOwn && freeQuestionOf(state) === undefined;
+    return isLeading && isPassed ? lead?.number : undefined;
+  });
+  useEffect(() => {
+    if (isOpen && passedBy !== undefined) void setQuestionStatus('open');
+  }, [isOpen, passedBy]);
 }
 
 /** `q` opens or closes the vote, `r` reveals, `t` begins a second vote, and `h` opens it for hands. */
