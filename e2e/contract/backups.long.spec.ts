@@ -270,7 +270,9 @@ test('a wrong file or folder is refused, and nothing changes', async ({
   expect(await run(['backup', 'notes'])).toEqual(refused('is not a backup'));
   expect(await run(['backup', '.'])).toEqual(refused('is a folder'));
   expect(await run(['backup', 'absent/b'])).toEqual(refused('does not exist'));
-  expect(await run(['backup', 'b', '--data-dir', 'typo'])).toEqual(refused('has no data'));
+  expect(await run(['backup', 'b', '--data-dir', 'typo'])).toEqual(
+    refused('has no Stormglass data'),
+  );
   mkdirSync(join(folder, 'local/local-cluster/postgres'), { recursive: true });
   expect(await run(['backup', 'b', '--data-dir', 'local'])).toEqual(refused('cluster export'));
   expect(await run(['backup', 'b'])).toMatchObject({ code: 0 });
@@ -281,7 +283,7 @@ test('a wrong file or folder is refused, and nothing changes', async ({
   const whole = readFileSync(join(folder, 'b'));
   writeFileSync(join(folder, 'cut'), whole.subarray(0, -1));
   writeFileSync(join(folder, 'damaged'), whole.fill(1, 99, 109));
-  expect(await run(['restore', 'cut'])).toEqual(refused('is cut short'));
+  expect(await run(['restore', 'cut'])).toEqual(refused('is truncated'));
   expect(await run(['restore', 'damaged'])).toEqual(refused('Nothing was changed'));
   expect(await run(['restore', 'notes'])).toEqual(refused('is not a file that'));
   expect(readdirSync(folder)).toEqual(['b', 'cut', 'damaged', 'local', 'notes']);

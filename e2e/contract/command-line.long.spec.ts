@@ -219,7 +219,7 @@ test('a deploy renames the wait of a run, and retry tells of a cancellation that
   const logs = async () => (await run('logs', id)).stdout;
   await expect.poll(logs).toContain('begun');
   const cancelled = run('cancel', id);
-  await expect.poll(logs).toContain('A cancellation waits');
+  await expect.poll(logs).toContain('The cancellation is delayed');
   await run('put', down, 'true');
   await cancelled;
   expect((await run('retry', '--all', buy)).stdout).toMatch(/skipped +It was cancelled/u);

@@ -102,7 +102,7 @@ test('a sleep counts towards the life of earlier keys, and takes nothing from la
   await keepOnce();
   await api.http.send('PUT', keyPath('put'), { value: 1, ttlMs: HOUR_MS });
   expect.soft(await keysOf(api)).toEqual(['calls', 'later', 'once', 'put']);
-  await expect.poll(() => server.output).toContain('This machine has slept for');
+  await expect.poll(() => server.output).toContain('This machine slept for');
   await server.stop();
   await server.start();
   await keepOnce();

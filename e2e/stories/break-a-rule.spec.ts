@@ -51,7 +51,7 @@ test('a rule is searched, and the verdict says what it covers', async ({ page })
     await button(page, 'Try each access').press('Enter');
     await untilSearched(page);
     await expect(sentence).toContainText('This order loses a write.');
-    await expect(page.getByTestId('step-panel')).toContainText('nothing could save it');
+    await expect(page.getByTestId('step-panel')).toContainText('that was unavoidable');
     await expect(levelCells(page).nth(5)).toHaveText('Causal cut prevents it');
     await expectAccessible(page, 'a find');
 

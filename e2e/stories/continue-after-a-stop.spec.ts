@@ -63,7 +63,7 @@ test('a stopped run shows both requests, and a person can let it continue', asyn
   expect(retried.stderr).toMatch(/Sent before.*Not sent[^]*Body.*"ben".*"ann"/u);
 
   await page.goto(`${ownServer.url}/f/job/r/${/Its retry (\S+)/u.exec(retried.stdout)![1]}`);
-  await expect(headline(page)).toContainText('has stopped');
+  await expect(headline(page)).toContainText('stopped');
   await expect(part(page, 'The request that does not fit').locator('mark')).toHaveText([
     'ben',
     'ann',

@@ -105,7 +105,7 @@ test('a pasted curl command becomes a request, behind an older endpoint', async 
   await address.click();
   await block.paste(`curl ${bank.host}/charge -d "amount=$(cat amount)"`);
   await expect(block.panel).toContainText(
-    'The command was not taken. It has a text that only the shell',
+    'The command was not accepted. It contains text that only the shell',
   );
   await block.paste(
     `curl ${bank.host}/charge \\\n -H 'Authorization: Bearer made-up-token' -d '{"amount": 2}'`,

@@ -199,7 +199,7 @@ test('a short link answers 302 or 404', async ({ api, page, studio }) => {
   await block.add('Respond');
   await block.choose('Status', '404 Not Found');
   await block.drag('code', block.button('Add: Row of Body'));
-  await expect(block.preview).toContainText('This example does not come here.');
+  await expect(block.preview).toContainText('This example does not reach this node.');
   await expectFine(page, 'the panel of a Respond');
   await block.publish('links');
 

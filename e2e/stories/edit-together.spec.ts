@@ -47,7 +47,7 @@ test('what is saved or deleted elsewhere is never lost unseen', async ({
     await studio.renameNode('later', 'mine');
     await api.http.send('DELETE', `/api/v1/dags/${saved.dag}`);
     await studio.pressPublish();
-    await expect(page.getByRole('dialog')).toContainText('has deleted');
+    await expect(page.getByRole('dialog')).toContainText('else deleted');
     await studio.answer('Cancel');
   });
 

@@ -83,7 +83,9 @@ test('a race is found, told and played', async ({ api, page, studio }) => {
     await api.putDag('planPage', alone('showPlan'));
     await api.settled();
     await switchTo(page, '/lab?dag=planPage&find=races');
-    await expect(page.getByRole('main')).toContainText('No race found, but not all was judged.');
+    await expect(page.getByRole('main')).toContainText(
+      'No race found, but not everything was judged.',
+    );
     await expect(page.getByRole('main')).toContainText('Not judged: the messages of cloud.send');
     await expect(page.getByTestId('tick')).toHaveCount(0);
 

@@ -65,10 +65,10 @@ test('a class comes in from the wall, is managed, and is closed @bytes', async (
   const field = gull.getByLabel('Code or token');
   await field.fill('QQQQ-0000');
   await field.press('Enter');
-  await expect(field).toHaveAccessibleDescription(/^Nobody here knows this code/u);
+  await expect(field).toHaveAccessibleDescription(/^This code is not recognized/u);
   await field.fill(code.toLowerCase());
   await field.press('Enter');
-  await expect(field).toHaveAccessibleDescription(/taken. Ask Eva for one more/u);
+  await expect(field).toHaveAccessibleDescription(/taken. Ask Eva for another place/u);
   await button(eva, 'One more place').click();
   await expect(eva.getByRole('combobox', { name: 'Places' })).toHaveValue('2');
   await field.press('Enter');

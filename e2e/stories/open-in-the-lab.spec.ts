@@ -54,7 +54,7 @@ test('a recorded run opens in the Lab, which says whether it went the same way',
     await switchTo(page, `/f/drawLot/r/${invocation}`);
     await link(page, 'Open in the Lab').press('Enter');
     await expect(report(page)).toContainText(
-      'Step 2 went another way than in the recording: drawLot wrote another value to lot.',
+      'Step 2 differed from the recording: drawLot wrote a different value to lot.',
     );
     await page.getByRole('button', { name: 'Continue from here' }).press('Enter');
     await expect

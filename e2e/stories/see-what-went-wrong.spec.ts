@@ -56,7 +56,7 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
     // Fetched once: the page polls, and a fetch that is in flight at the story's end would throw.
     const cluster = await (await page.request.get('/api/v1/cluster')).json();
     const conditions = [
-      { type: 'worker-start-failed', detail: 'No new worker starts: no memory.' },
+      { type: 'worker-start-failed', detail: 'New workers cannot start: no memory.' },
     ];
     await page.route('**/api/v1/cluster', (route) =>
       route.fulfill({ json: { ...cluster, conditions } }),
@@ -64,7 +64,7 @@ test('a run that is refused, or ends at a limit, leaves the way free for the nex
     await expect(page.getByTestId('cluster-conditions')).toContainText('no memory');
     await switchTo(page, '/cluster');
     await expect(page.getByTestId('cluster-conditions')).toHaveText(
-      'No new worker starts: no memory.',
+      'New workers cannot start: no memory.',
     );
   });
 });
@@ -189,7 +189,7 @@ coldTest(
       await page.getByTestId('cancel').click();
       await page.getByRole('link', { name: 'Open the run' }).click();
       await expect(page.getByRole('main')).toContainText(
-        /No write is committed.*did not stop, so its worker w\d+ was ended/u,
+        /No write is committed.*did not stop, so its worker w\d+ was stopped/u,
       );
     });
   },

@@ -124,7 +124,7 @@ test('a look-up and its POST create one contact for two callers', async ({ api, 
     await block.add('Put a key');
     await block.type('Key', 'contact:{results.0.id}');
     await block.type('Value', '1');
-    await expect(block.preview).toContainText('needs an example that comes this way');
+    await expect(block.preview).toContainText('needs an example that takes this path');
     await expect(block.panel.locator('[aria-invalid="true"]')).toHaveCount(0);
     await expectFine(studio, 'the other way');
     await block.button('Give get-contacts another answer').click();

@@ -204,7 +204,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await page.request.put('/api/v1/keys/price', { data: { value: 13 } });
     await page.goto('/s/class/d/trip');
     await page.getByRole('button', { name: 'Take a copy' }).click();
-    await expect(page.getByRole('dialog')).toContainText('that space has its 1 key already');
+    await expect(page.getByRole('dialog')).toContainText('that space already has its 1 key');
     await expect(page.getByLabel('with its data')).toBeHidden();
 
     const source = `export default (cloud, from = 900) =>

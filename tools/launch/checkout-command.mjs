@@ -22,7 +22,7 @@ export function readInCheckout(read, inherited, usage) {
   const command = read(process.argv.slice(2), env);
   process.chdir(projectRoot);
   const [taken] = optionsTakenByNpm(inherited);
-  const ofNpm = taken && `npm took '--${taken}' for itself. Put -- before the options.`;
+  const ofNpm = taken && `npm treated '--${taken}' as its own option. Put -- before the options.`;
   const usageError = ofNpm ?? ('message' in command ? command.message : undefined);
   if (usageError !== undefined) {
     console.error(`${usageError}\n\n${usage}`);

@@ -74,8 +74,8 @@ export async function keepRunning(start, options = {}) {
     }
     if (isPassing) delayMs = Math.min(delayMs, machineDelayMsMax);
     console.error(
-      `The server ended by itself with ${describe(code)}. ` +
-        `It starts again in ${delayMs / 1_000} s.`,
+      `The server exited unexpectedly with ${describe(code)}. It starts again in ` +
+        `${delayMs / 1_000} s.`,
     );
     hasCrashed = crashSignals.includes(code - 128);
     await pause(delayMs);

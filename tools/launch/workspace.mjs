@@ -148,7 +148,8 @@ export const buildApp = (app) =>
 export async function ensureServerBuilt() {
   if (await buildApp('server')) return BUILT_SERVER;
   console.error(
-    `    It could not be built, so its sources run. 'npm run with -- pnpm --filter @stormglass/server build' says why.`,
+    "    It could not be built, so it runs from source. 'npm run with -- pnpm --filter " +
+      "@stormglass/server build' says why.",
   );
   return 'apps/server/src/main.ts';
 }

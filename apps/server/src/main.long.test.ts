@@ -29,7 +29,7 @@ test('a port in use: one line with the remedy, exit code 1', async () => {
   other.close();
   expect(code).toBe(1);
   expect(text).toBe(
-    `Port ${port} is in use. Stop what runs there, or take another port: PORT=${port + 2} npm start\n`,
+    `Port ${port} is in use. Stop the program that uses it, or choose another port: PORT=${port + 2} npm start\n`,
   );
 });
 

@@ -193,7 +193,7 @@ export function fileTests(): void {
     const problemOf = async (query: string) =>
       (await api.http.request('PUT', `/api/v1/blobs/${sha256}${query}`, sent)).body;
     expect([await problemOf(''), await problemOf(`?bytes=${2 ** 30 + 1}`)]).toMatchObject([
-      { status: 400, detail: expect.stringContaining('another SHA-256') },
+      { status: 400, detail: expect.stringContaining('does not match the SHA-256') },
       { status: 413 },
     ]);
     expect((await api.http.get(`/api/v1/blobs/${sha256}`)).status).toBe(404);

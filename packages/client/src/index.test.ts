@@ -84,8 +84,8 @@ test.each(['.', '..', '../keys/k'])(
 );
 
 test.each([
-  [200, 'answered in its place'],
-  [404, 'answered in its place'],
+  [200, 'answered instead of the server'],
+  [404, 'answered instead of the server'],
   [413, 'refused the size'],
   [502, 'cannot reach the server'],
   [504, 'stopped waiting'],

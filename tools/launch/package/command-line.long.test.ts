@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 test.each([
   [['--prot', '5000'], {}, "Unknown option '--prot'"],
-  [[], { npm_config_data_dir: 'd' }, "npm took '--data-dir'"],
+  [[], { npm_config_data_dir: 'd' }, "npm treated '--data-dir'"],
 ])('npm start refuses %j with %j before it installs anything', (args, env, cause) => {
   const start = join(import.meta.dirname, '../start.mjs');
   const { status, stderr } = spawnSync(process.execPath, [start, ...args], { env });

@@ -47,9 +47,9 @@ Usage: ${command} local [--machines NUMBER | --min NUMBER --max NUMBER] [options
        ${command} export FOLDER
 
 \`local\` runs several machines as processes behind one port, until Ctrl-C.
-\`import\` copies the data folder of a stopped server into an empty engine.
+\`import\` copies the data folder of a stopped server into an empty database.
 \`export\` copies a stopped cluster into a new data folder.
-The engine is ENGINE. Without it, each starts a PostgreSQL of its own in --data-dir.
+ENGINE names the database. Without it, each starts a PostgreSQL of its own in --data-dir.
 
   --machines NUMBER  default ${MACHINES.usual}
   --min NUMBER       with either, as many machines run as the load needs: by default
@@ -152,7 +152,7 @@ export function readBackupCommandLine([verb, ...args], inherited) {
   if (more.length > 0)
     return {
       kind: 'usage-error',
-      message: `The ${kind} takes one file, and '${more[0]}' is a second`,
+      message: `The ${kind} takes one file, so '${more[0]}' is one too many`,
     };
   return { kind, file: resolve(withHome(file)), env: command.env };
 }
@@ -198,7 +198,7 @@ export function readClusterCommandLine(args, inherited) {
       ? { kind: 'cluster', verb, argument, env: command.env }
       : argument;
   }
-  if (verb !== 'import' && verb !== 'export') return usageError('Say local, import or export');
+  if (verb !== 'import' && verb !== 'export') return usageError('Choose local, import or export');
   const [folder = ''] = folders;
   if (folder === '' || folders.length > 1) return usageError(`The ${verb} needs one folder`);
   if (given.length > 0) return usageError(`Only 'cluster local' takes '--${given[0]?.[0]}'`);

@@ -52,7 +52,7 @@ test.each([
 test.each([
   [['backup'], 'name of a file'],
   [['restore', ''], 'name of a file'],
-  [['backup', 'my', 'file'], "'file' is a second"],
+  [['backup', 'my', 'file'], "'file' is one too many"],
   [['backup', 'f', '--datadir', 'd'], '--datadir'],
 ])('%j is refused', (args, cause) => {
   const message = expect.stringContaining(cause);
@@ -71,7 +71,7 @@ test.each([
   [['local', '--machines', '5', '--port', '0'], { argument: '5', env: { PORT: '0' } }],
   [['--data-dir=d', 'import', 'old'], { verb: 'import', argument: resolve('old') }],
   [['local', '-h'], { kind: 'help' }],
-  [[], { message: 'Say local, import or export' }],
+  [[], { message: 'Choose local, import or export' }],
   [['local', '4'], { message: expect.stringContaining("not '4'") }],
   [['local', '--min', '2', '--max', '6'], { argument: '2-6' }],
   [['local', '--max', '2'], { argument: '1-2' }],

@@ -71,7 +71,7 @@ export async function report({ message, problem }, isJson) {
 export function endWithReader() {
   process.stdout.on('error', (/** @type {NodeJS.ErrnoException} */ error) => {
     const isClosed = error.code === 'EPIPE' || error.code === 'ECONNRESET';
-    if (!isClosed) console.error(`Standard output takes no more: ${error.message}`);
+    if (!isClosed) console.error(`Standard output cannot be written: ${error.message}`);
     process.exit(isClosed ? (process.exitCode ?? 0) : 1);
   });
   process.stderr.on('error', () => undefined);

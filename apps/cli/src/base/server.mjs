@@ -97,7 +97,7 @@ export class Server {
     this.#root = `${prefix}/api/v1${space === undefined ? '' : `/spaces/${encodeURIComponent(space)}`}`;
     this.#token = settingOf(env['STORMGLASS_TOKEN']);
     if (/[^ -~]/u.test(this.#token ?? ''))
-      throw wrongUsage('STORMGLASS_TOKEN has a character that no token has.');
+      throw wrongUsage('STORMGLASS_TOKEN contains a character that is not valid in a token.');
     /** Without the password that the URL may have for a proxy. */
     this.address = `${this.#url.origin}${prefix}`;
     this.space = space;
@@ -170,7 +170,7 @@ export class Server {
       throw refused({ ...answer, type: String(answer.type), detail });
     }
     const where = location === undefined ? '' : `, and leads to ${location}`;
-    const detail = `What answers at ${this.address} is not Stormglass: it has the status ${status}${where}.`;
+    const detail = `The server at ${this.address} is not Stormglass: it answered with status ${status}${where}.`;
     throw status === 413
       ? refused({ type: 'body-too-large', status, detail: `${detail} A proxy limits the size.` })
       : unreachable(detail);

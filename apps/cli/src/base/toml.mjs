@@ -104,7 +104,7 @@ class TomlReader {
     this.#need(brackets === 1 ? /\]/uy : /\]\]/uy, ']'.repeat(brackets));
     const found = (parent[name] ??= brackets === 1 ? newTable() : []);
     if (brackets === 1 && isObject(found)) return found;
-    if (brackets === 1 || !Array.isArray(found)) throw this.#expected(`another name than ${name}`);
+    if (brackets === 1 || !Array.isArray(found)) throw this.#expected(`a name other than ${name}`);
     const table = newTable();
     found.push(table);
     return table;

@@ -76,7 +76,7 @@ function describeSyntaxError(before, rest) {
   if (/^(?:\/[/*]|#)/u.test(rest)) return 'JSON has no comments';
   if (/^['‘’“”„]/u.test(rest)) return 'JSON takes straight double quotes';
   if (/^[\]}]/u.test(rest) && before.trimEnd().endsWith(','))
-    return 'the comma before this is one too many';
+    return 'the comma before this is not allowed';
   const code = rest.codePointAt(0) ?? 0;
   const shown = /^[\p{C}\p{Z}]/u.test(rest)
     ? `the invisible character U+${code.toString(16).toUpperCase().padStart(4, '0')}`

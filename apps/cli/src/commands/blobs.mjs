@@ -78,7 +78,7 @@ async function sendInParts(server, { sha256, bytes, path, file }, progress, part
       progress.add(piece.length);
       if (performance.now() > untilMs) return;
     }
-    if (offset < end) throw unreadable('The file has changed while it was sent.', { file });
+    if (offset < end) throw unreadable('The file changed while it was being sent.', { file });
   }
   try {
     do

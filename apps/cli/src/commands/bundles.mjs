@@ -97,7 +97,8 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
     replaceFile(path, text);
     if (Buffer.byteLength(text) > IMPORT_MAX.bytes || (bundle.data?.length ?? 0) > IMPORT_MAX.keys)
       await remark(
-        'An import takes 16 MB and 50,000 keys, and this is more. `stormglass backup` has no limit.',
+        'An import is limited to 16 MB and 50,000 keys, and this bundle is larger. ' +
+          '`stormglass backup` has no limit.',
       );
   } else {
     const plan = planFolder(new FolderReader(path), bundle, options.env);
@@ -127,7 +128,7 @@ export async function importBundle(call) {
   if (onConflict !== undefined && !CHOICES.includes(onConflict))
     throw wrongUsage(`--on-conflict takes keep, replace or copy, not '${onConflict}'.`);
   if (new FolderReader(path).kindOf('.') === 'folder')
-    throw wrongUsage(`${path} is a folder. \`stormglass deploy\` takes those.`);
+    throw wrongUsage(`${path} is a folder. \`stormglass deploy\` accepts folders.`);
   const file = path === '-' ? STANDARD_INPUT : path;
   const text = path === '-' ? await readStandardInput() : decodeText(readFileSync(path), file);
   const { blobs } = blobsBeside(path, parseJsonObject(text, file, ONLY_BUNDLES)['functions']);

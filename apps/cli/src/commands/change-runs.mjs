@@ -85,20 +85,16 @@ async function retryOne(call, run) {
     };
   }
   if (handledBy !== undefined)
-    return passOver(
-      call,
-      `The run ${handledBy} of onFailure has undone its work.`,
-      'already-handled',
-    );
+    return passOver(call, `The onFailure run ${handledBy} has undone its work.`, 'already-handled');
   if (newest.supersededBy !== undefined) {
-    const detail = `The run ${newest.supersededBy} had the same idempotency key, and has done its work.`;
+    const detail = `The run ${newest.supersededBy} had the same idempotency key, and already did its work.`;
     if (options.all) return passOver(call, `${detail} Name its id to retry it anyway.`);
     await remark(`${invocation}: warning: ${detail} A retry does that work again.`);
   }
   if (newest.error?.hasCommitted === true)
     return passOver(
       call,
-      'It has called cloud.commit(), so a retry would repeat what it has committed.',
+      'It called cloud.commit(), so a retry would repeat what it has committed.',
       'retry-does-not-fit',
     );
   if (run.isDraft === true || run.isDryRun === true)
@@ -107,23 +103,19 @@ async function retryOne(call, run) {
       `It was ${run.isDraft ? 'the run of a draft' : 'a dry run'}, and a retry would be a real one.`,
     );
   if (run.dag === undefined && options.all && !options.functions)
-    return passOver(
-      call,
-      `It has run the function ${run.function}. --functions takes such runs too.`,
-    );
+    return passOver(call, `It ran the function ${run.function}. --functions includes such runs.`);
   if (run.dag === undefined && newest.isAccepted !== true)
     return passOver(
       call,
-      `Only an accepted run of a function can be retried, and the caller of this one has had its answer. Invoke ${run.function} again.`,
+      'Only an accepted run of a function can be retried, but this run answered its caller ' +
+        `directly. Invoke ${run.function} again.`,
     );
   if (newest.error?.cancellationPending === true) {
     const detail = 'It was cancelled, and failed before the cancellation took effect.';
-    if (options.all) return passOver(call, `${detail} Name its id to retry it all the same.`);
+    if (options.all) return passOver(call, `${detail} Name its id to retry it anyway.`);
     // Otherwise the retry's own log says so.
     if (options.async || options['dry-run'])
-      await remark(
-        `${invocation}: warning: ${detail} A retry continues with its work all the same.`,
-      );
+      await remark(`${invocation}: warning: ${detail} A retry continues its work anyway.`);
   }
   const renamed = renamedOf(options);
   if (options['dry-run']) return { outcome: 'retried' };
@@ -173,7 +165,7 @@ async function endOfCancelled(call, run) {
   return {
     outcome: 'cancelled',
     status,
-    ...(handledBy && { detail: `The run ${handledBy} of onFailure cleans up.` }),
+    ...(handledBy && { detail: `The onFailure run ${handledBy} cleans up.` }),
   };
 }
 
@@ -184,10 +176,10 @@ async function cancelOne(call, run) {
   if (retry !== undefined && isInProgress(retry))
     return passOver(
       call,
-      `It ${stateOf(run)}, and its retry ${retry.invocation} continues. Cancel that.`,
+      `It ${stateOf(run)}, and its retry ${retry.invocation} continues. Cancel the retry.`,
     );
   if (run.status === 'cancelled')
-    return { outcome: 'unchanged', status: run.status, detail: 'It was cancelled before.' };
+    return { outcome: 'unchanged', status: run.status, detail: 'It was already cancelled.' };
   if (!isInProgress(run)) return passOver(call, `It ${stateOf(run)} already.`);
   // An earlier cancellation may have started it, and nothing would clean up in its place.
   if (options.all && run.handles !== undefined)
@@ -229,7 +221,8 @@ async function chosenBy({ server, operands, options }, action) {
   if (!options.all) {
     if (status !== undefined) throw wrongUsage("'--status' needs '--all'.");
     if (options.functions) throw wrongUsage("'--functions' needs '--all'.");
-    if (operands.length === 0) throw wrongUsage('ID is missing. --all takes all runs that match.');
+    if (operands.length === 0)
+      throw wrongUsage('ID is missing. --all selects all runs that match.');
     if (operands.includes('')) throw wrongUsage('ID is empty.');
     return [...new Set(operands)];
   }

@@ -93,7 +93,7 @@ assistants. It needs no server.`,
   init: {
     operands: '[FOLDER]',
     summary: 'give a folder of functions its types and its test kit',
-    details: `Writes what \`new\` writes and the folder lacks, except the edition and the notes. It overwrites
+    details: `Adds the missing files that \`new\` would write, except the edition and the notes. It overwrites
 only stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
   },
@@ -101,7 +101,7 @@ only stormglass.d.ts and .stormglass/, so run it again after an upgrade. It need
     operands: 'NAME [JSON]',
     summary: 'search every order of two runs for a race, without a server',
     details: `Plays a function or DAG of the current folder beside a second run of itself. NAME and JSON are
-as for \`invoke\`. With FILE.json… in their place, it searches saved tests with today's code.
+as for \`invoke\`. With FILE.json… in their place, it searches saved tests with the current code.
 
   stormglass races buy '{"item": "tea"}' --key 'stock:tea=1' --save test/buy.race.json
   stormglass races --strict test/*.race.json`,
@@ -114,7 +114,7 @@ as for \`invoke\`. With FILE.json… in their place, it searches saved tests wit
       '--allow NAMES': 'blind spots to accept, such as fetch,start',
       '--strict': 'give no verdict after a warning, such as that no run writes',
       '--budget FACTOR': 'try this many times as many orders before giving up',
-      '--save FILE': 'write the find as a test, which the Lab opens',
+      '--save FILE': 'save the race as a test, which the Lab opens',
       '--env NAME': 'take the variables of this environment in stormglass.json',
       '--json': 'print the verdict or problem as one line of JSON',
     },
@@ -141,10 +141,10 @@ FOLDER is the current one by default:
 The project is "project" of stormglass.json, else "name" of package.json. With "exclusive": true
 there, it replaces nothing of another project, and no other replaces anything of it.`,
     options: {
-      '--dry-run': 'check and tell, but change nothing',
+      '--dry-run': 'check and report, but change nothing',
       '--prune': "delete what the folder lacks, unless it is another project's",
-      '--move': 'also move the waiting runs that fit to the new code',
-      '--rename OLD=NEW': 'with --move: a node has another id now; OLD= says that it is gone',
+      '--move': 'also move compatible waiting runs to the new code',
+      '--rename OLD=NEW': 'with --move: a node was renamed; OLD= says that it was removed',
       '--take-over': "replace another project's definitions, although one of the two is exclusive",
       '-w, --watch': 'deploy again at each save, until Ctrl-C',
     },
@@ -152,10 +152,11 @@ there, it replaces nothing of another project, and no other replaces anything of
   rollback: {
     operands: '[FOLDER]',
     summary: 'roll back the last deploy, all or nothing',
-    details: `Functions, DAGs and triggers become what they were before it, and get their indexes back.
-Keys stay. The server remembers 20 deploys of a project, and each rollback goes one further back. FOLDER
-names the project. Outside a folder of functions, the last deploy of any project is rolled back.`,
-    options: { '--dry-run': 'check and tell, but change nothing' },
+    details: `Functions, DAGs and triggers return to their state before that deploy, and get their
+indexes back. Keys stay. The server remembers 20 deploys of a project, and each rollback goes one
+further back. FOLDER names the project. Outside a folder of functions, the last deploy of any
+project is rolled back.`,
+    options: { '--dry-run': 'check and report, but change nothing' },
   },
   invoke: {
     operands: 'NAME [JSON]',
@@ -177,26 +178,26 @@ names the project. Outside a folder of functions, the last deploy of any project
 
   stormglass resume ID approve '{"ok": true}'
   stormglass resume orders paid --name 1042`,
-    options: { '--name VALUE': 'ID is a DAG, whose run with this name is meant' },
+    options: { '--name VALUE': 'treat ID as a DAG, and resume its run with this name' },
   },
   runs: {
     operands: '[NAME]',
     summary: 'list runs, newest first, or show one with its waits and its family',
-    details: `NAME is a function or a DAG, also a deleted one; dags/NAME and functions/NAME choose. It may
+    details: `NAME is a function or a DAG, even a deleted one; dags/NAME and functions/NAME choose. It may
 also be the id of a run. A terminal gets the newest 50, and a pipe or a file all.
 
   stormglass runs order --status suspended`,
     options: {
       '--status STATUS': 'running, suspended, succeeded, failed or cancelled; several with commas',
       '--name VALUE': 'only the runs that "runName" has given this name',
-      '--limit NUMBER': 'list at most so many',
-      '--all': 'list all, also on a terminal',
+      '--limit NUMBER': 'list at most this many',
+      '--all': 'list all, even on a terminal',
     },
   },
   retry: {
     operands: '[ID…]',
     summary: 'retry runs that have failed or were cancelled',
-    details: `A retry has today's code, and begins at the run's last checkpoint. Nothing starts if an
+    details: `A retry uses the current code, and begins at the run's last checkpoint. Nothing starts if an
 earlier retry continues or has succeeded. The command waits until each retry has ended or is suspended.
 
   stormglass retry --all order --dry-run`,
@@ -204,9 +205,9 @@ earlier retry continues or has succeeded. The command waits until each retry has
       '--all [NAME]': 'all failed runs without a retry, or those of this DAG',
       '--status STATUS': 'with --all: failed, cancelled, or both with a comma',
       '--functions': 'with --all: also the accepted runs of single functions',
-      '--renamed OLD=NEW': 'a node has another id now; OLD= says that it is gone',
+      '--renamed OLD=NEW': 'a node was renamed; OLD= says that it was removed',
       '--async': 'do not wait for the retries',
-      '--send': 'let requests leave that do not fit those of the failed run',
+      '--send': "send requests even if they differ from the failed run's",
       '--dry-run': 'count the runs, but change nothing',
     },
   },
@@ -225,19 +226,19 @@ earlier retry continues or has succeeded. The command waits until each retry has
   move: {
     operands: '[ID…]',
     summary: 'move waiting runs to the newest code',
-    details: `A moved run keeps its id, its links, its deadlines and its keys. One that does not fit stays
+    details: `A moved run keeps its id, its links, its deadlines and its keys. An incompatible run stays
 as it is, and the command says why.
 
   stormglass move --all order --dry-run`,
     options: {
       '--all NAME': 'all runs of this DAG that have not ended',
-      '--rename OLD=NEW': 'a node has another id now; OLD= says that it is gone',
-      '--dry-run': 'tell which runs fit, but change nothing',
+      '--rename OLD=NEW': 'a node was renamed; OLD= says that it was removed',
+      '--dry-run': 'show which runs are compatible, but change nothing',
     },
   },
   hold: {
     operands: '[NAME]',
-    summary: 'let no run of a function or DAG begin, until unhold',
+    summary: 'stop runs of a function or DAG from starting, until unhold',
     details: `Accepted runs and resumes are kept, no wait times out, and a synchronous call is refused.
 NAME means the function and the DAG of that name; functions/NAME and dags/NAME choose one.`,
     options: { '--all': 'the whole space' },
@@ -256,7 +257,7 @@ NAME means the function and the DAG of that name; functions/NAME and dags/NAME c
   logs: {
     operands: '[NAME]',
     summary: 'print the log lines and failures of the last 20 runs',
-    details: `NAME is a function, also where a DAG runs it, or else a DAG; dags/NAME chooses the DAG.
+    details: `NAME is a function, even when a DAG runs it, or else a DAG; dags/NAME chooses the DAG.
 It may also be the id of a run. A failed run is a line of level error, with its stack.`,
     options: { '-f, --follow': 'continue with new lines, until Ctrl-C' },
   },
@@ -271,7 +272,7 @@ It may also be the id of a run. A failed run is a line of level error, with its 
     details: `- for JSON reads standard input. A string needs JSON's quotes inside the shell's:
 
   stormglass put greeting '"Hello"'`,
-    options: { '--ttl-ms NUMBER': 'delete the value after so many milliseconds' },
+    options: { '--ttl-ms NUMBER': 'delete the value after this many milliseconds' },
   },
   query: {
     operands: '[INDEX] [WHERE]',
@@ -282,11 +283,11 @@ from standard input. A terminal gets the first 50 rows, and a pipe or a file all
   stormglass query orders '{"customer": "ann", "at": {"gte": 100}}' --desc
   stormglass query --prefix order: --count`,
     options: {
-      '--prefix PREFIX': 'without INDEX: the keys that begin so, by name; WHERE may have "$key"',
+      '--prefix PREFIX': 'without INDEX: the keys with this prefix, by name; WHERE may have "$key"',
       '--desc': 'last first',
       '--count': 'print only the number of rows',
-      '--limit NUMBER': 'at most so many',
-      '--all': 'print all, also on a terminal',
+      '--limit NUMBER': 'at most this many',
+      '--all': 'print all, even on a terminal',
     },
   },
   'index list': {
@@ -301,31 +302,31 @@ from standard input. A terminal gets the first 50 rows, and a pipe or a file all
   },
   forget: {
     operands: '[KEY…]',
-    summary: 'delete keys with their past, and the ended runs that touched them',
-    details: `Only the owner may, and it cannot be undone. A run goes with its retries, its handler and the
-runs that it has started. A failed run in To do that has not touched the keys stays. The files
-are purged when the server next stops.
+    summary: 'delete keys with their history, and the ended runs that touched them',
+    details: `Only the owner can do this, and it cannot be undone. A run is deleted with its retries, its
+handler and the runs that it started. A failed run in To do that did not touch the keys is kept.
+The files are purged when the server next stops.
 
   stormglass forget user:ann --prefix cart:ann: --dry-run`,
     options: {
       '--key KEY': 'the same as KEY; may be repeated',
       '--prefix PREFIX': 'all keys that begin with it; may be repeated',
       '--run ID': 'a run; may be repeated',
-      '--own': "keep the runs that only share a starter with the person's",
+      '--own': 'keep the runs that were only started by the same run',
       '--dry-run': 'count them, but change nothing',
     },
   },
   'secret set': {
     operands: 'NAME',
     summary: 'store or replace a secret, with the value from standard input',
-    details: `Spaces and newlines around one line are dropped; of several lines, only the last line break.
-A replaced secret keeps what no option changes.
+    details: `Spaces and newlines around one line are dropped. From a value of several lines, only
+the final newline is dropped. A replaced secret keeps the settings that no option changes.
 
   stormglass secret set PAY --host api.pay.example < pay.key`,
     options: {
       '--host HOST': 'a host that may get the value; may be repeated',
       '--readable': 'give functions the value, for JWTs and AWS signatures',
-      '--no-hosts': 'let no host get it',
+      '--no-hosts': 'do not send it to any host',
       '--no-readable': 'give functions a placeholder again',
     },
   },
@@ -341,7 +342,7 @@ A replaced secret keeps what no option changes.
     details:
       "Such as api.pay.example, '*.chat.example' or 127.0.0.1:8080. Without a port: 80 and 443.",
     options: {
-      '--harmless': 'its requests change nothing that matters, so they mark no run',
+      '--harmless': 'its requests change nothing that matters, so they never put a run in To do',
     },
   },
   'host list': {
@@ -367,12 +368,12 @@ A replaced secret keeps what no option changes.
   'api-key delete': {
     operands: 'ID',
     summary: 'revoke an API key',
-    details: 'ID may also be its name, if no other API key has that.',
+    details: 'ID may also be its name, if no other API key has that name.',
   },
   'token create': {
     operands: 'NAME',
     summary: 'make a named token with a role, and print its secret',
-    details: `Only the owner may. The secret is never shown again.
+    details: `Only the owner can do this. The secret is never shown again.
 
   stormglass token create support --role read`,
     options: {
@@ -387,7 +388,7 @@ A replaced secret keeps what no option changes.
   },
   'token delete': {
     operands: 'NAME',
-    summary: 'end a named token',
+    summary: 'revoke a named token',
     details: 'Its cookies and its open connections end with it.',
   },
   export: {
@@ -399,13 +400,12 @@ secret is exported.`,
   },
   import: {
     operands: 'FILE',
-    summary: 'bring in a bundle, all or nothing',
-    details: `- for FILE reads standard input. Without --on-conflict, a name that has other content on
-the server refuses the bundle. Only replace overwrites keys.`,
+    summary: 'import a bundle, all or nothing',
+    details: `- for FILE reads standard input. Without --on-conflict, the bundle is refused if a name has different content on the server. Only replace overwrites keys.`,
     options: {
       '--on-conflict CHOICE': "keep the server's, replace it, or copy yours as NAME-2",
-      '--enable-triggers': 'new triggers arrive enabled',
-      '--dry-run': 'check and tell, but change nothing',
+      '--enable-triggers': 'new triggers start enabled',
+      '--dry-run': 'check and report, but change nothing',
     },
   },
 };

@@ -54,8 +54,8 @@ test.each([
 });
 
 test.each([
-  ['deploy --prune', deploy, /knows no projects, so --prune also deletes/u],
-  ['rollback', rollback, /knows no projects, so the last deploy of any project/u],
+  ['deploy --prune', deploy, /does not support projects, so --prune also deletes/u],
+  ['rollback', rollback, /does not support projects, so the last deploy of any project/u],
 ])('%s says that an earlier release guards no project', async (line, command, sentence) => {
   const call = {
     ...read(`${line} --json .`),

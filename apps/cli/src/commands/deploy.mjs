@@ -34,10 +34,11 @@ const QUIET_MS = 30;
 const RETRY_MS = 500;
 const PACKAGES_NAMED_MAX = 3;
 const FILES_NAMED_MAX = 20;
-const NO_PROJECTS = 'This server is of an earlier release and knows no projects';
+const NO_PROJECTS = 'This server runs an earlier release that does not support projects';
 const NO_RENAMES =
-  'This server is of an earlier release, where a resume could fall between the deploy and the move. ' +
-  'Nothing was deployed. Upgrade it, or hold the resumes back while you deploy and `move --all --rename`.';
+  'This server runs an earlier release, where a resume could fall between the deploy and the ' +
+  'move. Nothing was deployed. Upgrade it, or hold the resumes back while you deploy and ' +
+  '`move --all --rename`.';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
@@ -112,12 +113,13 @@ async function postDeploy(call, bundle, reader, isTrial = false, withMove = call
     }
     if (!['project', ...Object.keys(rules)].some((name) => knowsNo(error, name))) throw error;
     if (rules.exclusive && !isTrial)
-      await remark('This server is of an earlier release, where no project is exclusive.');
+      await remark('This server runs an earlier release, where no project is exclusive.');
     if (!knowsNo(error, 'project'))
       return post(call, '/bundles', withFields(bundle, { ...choices, project }), query);
     if (prune && !isTrial)
       await remark(
-        `${NO_PROJECTS}, so --prune also deletes what other projects have deployed. \`stormglass rollback\` takes a deploy back.`,
+        `${NO_PROJECTS}, so --prune also deletes what other projects have deployed. ` +
+          '`stormglass rollback` undoes a deploy.',
       );
     return post(call, '/bundles', withFields(bundle, choices), query);
   }
@@ -140,7 +142,8 @@ async function checkPrune(call, reader, { missedDefinitions, text }) {
   const others =
     more.length === 0 ? '' : ` The same goes for ${more.map(({ file }) => file).join(', ')}.`;
   throw unreadable(
-    `This would be passed over: ${first.reason}.${others} --prune could delete what it defines (${first.names.join(', ')}), so nothing was deployed. Correct that, or move it away.`,
+    `This would be skipped: ${first.reason}.${others} --prune could delete what it defines ` +
+      `(${first.names.join(', ')}), so nothing was deployed. Correct that, or move it away.`,
     { file: first.file },
   );
 }
@@ -332,7 +335,8 @@ async function deployOnce(call, reader, earlierRemarks) {
     ...ofMoves,
     ...(options.move && !isMoving && answer.waitingRuns?.some(({ suspended }) => suspended > 0)
       ? [
-          '--move would then move those of the waiting runs that fit. Only the saved versions can show which do.',
+          '--move would then move the waiting runs that are compatible. That can be checked ' +
+            'only after the new versions are saved.',
         ]
       : []),
   ];

@@ -46,7 +46,7 @@ function commandFor(ids) {
 function detailsOf({ gone = [], kept, unfinished }, isDryRun) {
   const lines = byReason(gone).map((groups) => `  ${lineOf(groups)}`);
   if (isDryRun && gone.some(({ reason }) => reason === 'shared-starter'))
-    lines.push('With --own, those that only share a starter stay.');
+    lines.push('With --own, runs that were only started by the same run are kept.');
   for (const groups of byReason(kept ?? []))
     lines.push(
       `${isDryRun ? 'Would keep' : 'Kept'}: ${lineOf(groups).replace('Runs', 'runs')} ${groups[0]?.remedy}`,
@@ -55,7 +55,8 @@ function detailsOf({ gone = [], kept, unfinished }, isDryRun) {
   // An earlier server names only these.
   if (kept === undefined && unfinished.length > 0)
     lines.push(
-      'Runs that have not ended stay, with their families. Cancel them or let them end, and then say:',
+      'Runs that have not ended are kept, with their retries. Cancel them or let them end, ' +
+        'and then run:',
       commandFor(unfinished),
     );
   return lines;

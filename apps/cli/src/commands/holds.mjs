@@ -30,7 +30,7 @@ const dueOf = ({ due }) =>
  */
 async function send({ server, operands: [name], options }, method) {
   if (name === undefined && !options.all)
-    throw wrongUsage('NAME is missing. --all takes everything.');
+    throw wrongUsage('NAME is missing. --all selects everything.');
   if (name !== undefined && options.all) throw wrongUsage("'--all' takes no NAME.");
   if (name === undefined) return [await server.send(method, '/holds/all')];
   let hasFunction = false;

@@ -36,7 +36,9 @@ export async function addHosts({ server, operands, options }) {
   const hosts = [...hostsIn(listed), ...operands];
   const harmless = options.harmless ? [...harmlessIn(listed), ...operands] : undefined;
   const text = await server.send('PUT', PATH, JSON.stringify({ hosts, harmless }));
-  const flag = options.harmless ? ' Requests there count as harmless, and mark no run.' : '';
+  const flag = options.harmless
+    ? ' Requests there count as harmless, and never put a run in To do.'
+    : '';
   return options.json ? print(text) : remark(`Functions may call ${operands.join(', ')}.${flag}`);
 }
 

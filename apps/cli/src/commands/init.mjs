@@ -167,7 +167,7 @@ async function initPython(folder) {
   if (!(await writeIfMissing(folder, setup, template(`python/${setup}`))))
     if (!readFileSync(join(folder, setup), 'utf8').includes(KIT))
       await remark(`For tests to import stormglass: pip install -e ./${PYTHON_KIT}`);
-  const advice = '# The packages of the Python functions, one a line, such as numpy>=2\n';
+  const advice = '# The packages of the Python functions, one per line, such as numpy>=2\n';
   await writeIfMissing(folder, REQUIREMENTS_FILE, advice);
   const settings = jsonFile({ project: projectNameOf(folder) });
   if (!existsSync(join(folder, SETTINGS_FILE)))
@@ -244,7 +244,8 @@ export async function newProject({ operands: [folder = '.'], options: { python =
   const edition = EDITIONS.at(-1);
   if (isProject(folder))
     throw wrongUsage(
-      `${folder} is a project already. To give it the edition, add "edition": ${edition} to its ${SETTINGS_FILE}, and see what \`stormglass deploy --dry-run\` says.`,
+      `${folder} is already a project. To give it the edition, add "edition": ${edition} to ` +
+        `its ${SETTINGS_FILE}, and see what \`stormglass deploy --dry-run\` says.`,
     );
   prepareKit(folder, python);
   // Two people's folders may have one name.

@@ -56,7 +56,7 @@ export async function move(call) {
     throw wrongUsage(
       options.all
         ? "'--all' needs the NAME of a DAG."
-        : 'ID is missing. --all NAME takes all runs of a DAG.',
+        : 'ID is missing. --all NAME selects all runs of a DAG.',
     );
   if (options.all && operands.length > 1)
     throw wrongUsage("'--all' takes one NAME of a DAG, and no ids.");

@@ -17,7 +17,7 @@ async function subjectOf({ operands, options }) {
   const prefix = options.prefix?.at(-1);
   const [index, where, extra] = prefix === undefined ? operands : [undefined, ...operands];
   if (extra !== undefined || (prefix !== undefined && /^[^{-]/u.test(where?.trim() ?? '')))
-    throw wrongUsage("INDEX and '--prefix' exclude each other.");
+    throw wrongUsage("INDEX and '--prefix' cannot be used together.");
   if (index === undefined && prefix === undefined)
     throw wrongUsage(
       "INDEX is missing. `stormglass index list` shows them, and '--prefix' needs none.",
@@ -71,7 +71,7 @@ export async function listIndexes({ server, options }) {
       index.fields.join(', '),
       index.status,
     ]),
-    'There are no indexes. `stormglass deploy` makes one of each file indexes/NAME.json.',
+    'There are no indexes. `stormglass deploy` creates one for each file indexes/NAME.json.',
   );
 }
 

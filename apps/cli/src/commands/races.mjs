@@ -52,7 +52,8 @@ function questionOfFile(file) {
   if (!isFile(file)) throw wrongUsage(`'${file}' is not a .json file, but the first argument is.`);
   const experiment = parseJsonObject(readText(file), file);
   if (!('stormglass' in experiment && 'dag' in experiment)) {
-    const hint = 'nodes' in experiment ? ` For this DAG, say dags/${basename(file, '.json')}.` : '';
+    const hint =
+      'nodes' in experiment ? ` For this DAG, write dags/${basename(file, '.json')}.` : '';
     throw unreadable(`This is not a test that --save or the Lab has written.${hint}`, { file });
   }
   return { kind: 'file', file, experiment };
@@ -217,7 +218,7 @@ export async function races(call, searchRaces) {
     return new CommandFailure(EXIT_CODES.wrongInput, isOfFolder ? bundle.locate(problem) : problem);
   };
   if (code !== 0 || !isJson(output))
-    throw failureOf({ type: 'unplayable', detail: `The search has crashed, with code ${code}.` });
+    throw failureOf({ type: 'unplayable', detail: `The search crashed with code ${code}.` });
   /** @type {{ problem: Problem } | { answers: (Verdict | { problem: Problem })[] }} */
   const answered = JSON.parse(output);
   if ('problem' in answered) throw failureOf(answered.problem);

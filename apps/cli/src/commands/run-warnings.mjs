@@ -22,7 +22,8 @@ export async function remarkWarnings(server, invocation, prefix = '') {
   const shown = [...lines.values()].slice(0, LINES_MAX);
   if (lines.size > shown.length)
     shown.push(
-      `${prefix}And ${lines.size - shown.length} more. \`stormglass logs ${invocation}\` has all.`,
+      `${prefix}And ${lines.size - shown.length} more. \`stormglass logs ${invocation}\` ` +
+        'shows them all.',
     );
   if (shown.length > 0) await remark(shown.join('\n'));
 }

@@ -137,7 +137,7 @@ async function showRun({ server, options }, run) {
 /** @param {CommandCall} call */
 export function limitOf({ options: { limit, all } }) {
   if (limit === undefined) return process.stdout.isTTY && !all ? SHOWN_ON_TERMINAL : Infinity;
-  if (all) throw wrongUsage("'--all' and '--limit' exclude each other.");
+  if (all) throw wrongUsage("'--all' and '--limit' cannot be used together.");
   if (!/^[1-9]\d*$/u.test(limit))
     throw wrongUsage(`'--limit' takes a number from 1, not '${limit}'.`);
   return Number(limit);

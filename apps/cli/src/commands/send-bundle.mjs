@@ -92,7 +92,8 @@ function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
     suspended > 0 && `${counted(suspended, 'waiting run')} will not get this change`,
     starts > 0 && `${counted(starts, 'delayed start')} will run the new version`,
     unfitStarts > 0 &&
-      `${counted(unfitStarts, 'delayed start')} will run the earlier version, which the values fit`,
+      `${counted(unfitStarts, 'delayed start')} will run the earlier version, which matches ` +
+        'the arguments',
     suspended > 0 &&
       `\`stormglass move --all ${name.replace(/^dags\//u, '')}\` moves them to the newest versions`,
   ].flatMap((sentence) => (sentence === false ? [] : `${name}: ${sentence}.`));
@@ -160,13 +161,16 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
       : [`That was a deploy of the project ${answer.project}.`]),
     ...(answer.takenOver ?? []).map(
       ({ name, project }) =>
-        `${name} was of the project ${project}, and this deploy takes it over. A project with "exclusive": true allows that only with --take-over.`,
+        `${name} belonged to the project ${project}, and this deploy takes it over. A ` +
+        'project with "exclusive": true allows that only with --take-over.',
     ),
     ...(answer.ofOtherFolder === undefined
       ? []
       : [
-          `warning: This deploy replaces or deletes what another folder of the same project has deployed: ${answer.ofOtherFolder.join(', ')}. ` +
-            'If that folder is another service, say `stormglass rollback`, and give this one another "project" in stormglass.json.',
+          'warning: This deploy replaces or deletes what another folder of the same project ' +
+            `has deployed: ${answer.ofOtherFolder.join(', ')}. If that folder is another ` +
+            'service, run `stormglass rollback`, and give this folder a different "project" in ' +
+            'stormglass.json.',
         ]),
     ...remarksOnSpared(answer.spared ?? []),
     ...(answer.waitingRuns ?? []).flatMap(remarksOnWaiting),
@@ -252,7 +256,7 @@ export async function post({ server, options }, path, body, parameters) {
   return JSON.parse(await server.send('POST', query === '' ? path : `${path}?${query}`, body));
 }
 
-export const DRY_RUN = 'This was a dry run: the server is as it was.';
+export const DRY_RUN = 'This was a dry run: the server was not changed.';
 
 /**
  * @param {import('./command-call.mjs').CommandCall} call

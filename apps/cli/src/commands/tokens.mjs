@@ -20,7 +20,7 @@ function isoTimeOf(text) {
 export async function createToken({ server, operands: [name], options }) {
   const { role, 'expires-at': until } = options;
   if (role === undefined || !['read', 'operate', 'deploy'].includes(role))
-    throw wrongUsage('Say --role read, --role operate or --role deploy.');
+    throw wrongUsage('Use --role read, --role operate or --role deploy.');
   const body = JSON.stringify({ name, role, expiresAt: until && isoTimeOf(until) });
   const text = await server.withoutSpace().send('POST', PATH, body);
   if (options.json) return print(text);

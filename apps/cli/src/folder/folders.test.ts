@@ -71,7 +71,7 @@ test.each([
   [{ 'dags/d.json': '{\n // why\n}' }, /^dags\/d\.json:2:2: .*comments/u],
   [{ 'dags/d.json': '{"a": "b' }, /^dags\/d\.json:1:9: .*ends too early/u],
   [{ 'triggers/t.json': ' []' }, /^triggers\/t\.json:1:2: .*object/u],
-  [{ 'functions/a.ts': F }, /^functions\/a\.ts: functions\/a\.js is the function a too/u],
+  [{ 'functions/a.ts': F }, /^functions\/a\.ts: functions\/a\.js also defines the function a\./u],
   [{ 'functions/b.js': Buffer.from('\n// Köln', 'latin1') }, /^functions\/b\.js:2:5: .*UTF-8/u],
   [{ 'stormglass.json': '{"functions": {\n"a": {"timeout": 1}}}' }, /^stormglass\.json:2:7: /u],
   [{ 'stormglass.json': '{"functions": {"a": {},\n "b": {}}}' }, /^stormglass\.json:2:2: .*b\.js/u],
@@ -261,7 +261,7 @@ test.each([
     /Yarn's own/u,
   ],
   [{ 'bun.lockb': '\0' }, /--save-text-lockfile/u],
-  [pnpmLock(`'@a/leaf@1.0.0'`), /no integrity for that version/u],
+  [pnpmLock(`'@a/leaf@1.0.0'`), /no integrity hash for that version/u],
   [{}, /no lock file/u],
 ])('a package without an integrity is named, with the cause: %j', (files, reason) => {
   const folder = folderWith({
@@ -352,7 +352,7 @@ test('a Python file beside scripts is left out if it is not a function, unless s
     { file: 'functions/empty.py', reason: expect.stringContaining('is empty') },
     { file: 'functions/fixtures.py', reason: expect.stringContaining('There is no function') },
     { file: 'functions/latin.py', reason: expect.stringContaining('does not run as a function') },
-    { file: 'functions/one.py', reason: 'functions/one.js has its name' },
+    { file: 'functions/one.py', reason: 'functions/one.js has the same name' },
   ]);
   expect(planFolder(new FolderReader(folder), JSON.parse(bundle.text)).replaced).toEqual([]);
   expect(() => bundleIn(folderWith({ 'functions/empty.py': '' }))).toThrow('is empty');
@@ -543,16 +543,18 @@ test('requirements.txt is read as people write it', () => {
   expect(bundleIn(folder).remarks).toEqual([
     expect.stringContaining('requirements.txt:2: --index-url has no effect'),
     expect.stringContaining('checks only a sha256'),
-    expect.stringMatching(/^limits\.txt:2: constraints limit only .* so not unused\./u),
+    expect.stringMatching(
+      /^limits\.txt:2: constraints limit only .* so they do not apply to unused\./u,
+    ),
   ]);
   const older = { version: '3.9.2', machine: 'x86_64' };
   expect(new FolderBundle(new FolderReader(folder), undefined, older).text).toContain('"tomli"');
 });
 
 test.each([
-  ['git+https://example.org/a.git#egg=a', 'no URL'],
-  ['a @ file:///a.whl', 'no URL'],
-  ['-e .', 'no URL'],
+  ['git+https://example.org/a.git#egg=a', 'from URLs'],
+  ['a @ file:///a.whl', 'from URLs'],
+  ['-e .', 'from URLs'],
   ['numpy=2.1', 'is not a requirement'],
   ['numpy pandas', 'is not a requirement'],
   ['-r gone.txt', 'no file gone.txt'],

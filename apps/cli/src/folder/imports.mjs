@@ -300,5 +300,6 @@ function notInstalled(name, cause, isDeclared) {
     return `${name} is neither in package.json nor a file of the folder. Install it, or correct the name.`;
   return cause.endsWith('.json') && !cause.startsWith('the ')
     ? `${cause} does not have ${name}. Run \`npm install\`, and deploy again.`
-    : `The versions that follow from ${cause} are read from node_modules, which lacks ${name}. Install the folder's packages, and deploy again.`;
+    : `The versions determined by ${cause} are read from node_modules, which lacks ${name}. ` +
+        "Install the folder's packages, and deploy again.";
 }

@@ -150,10 +150,12 @@ const isOfModernYarn = (text) => /^__metadata:/mu.test(text);
  * @param {string | undefined} file
  */
 export function whyNoIntegrity(reader, file) {
-  if (file === undefined) return 'The folder has no lock file. Let your package manager write one.';
+  if (file === undefined)
+    return 'The folder has no lock file. Create one with your package manager.';
   if (file.endsWith('bun.lockb'))
     return `Only Bun can read ${file}. Run \`bun install --save-text-lockfile\`.`;
   return file.endsWith('yarn.lock') && isOfModernYarn(reader.text(file))
     ? `The checksums of ${file} are Yarn's own, which the server cannot check. Give it the same registry as Yarn.`
-    : `${file} has no integrity for that version. Install again, from a registry that gives one.`;
+    : `${file} has no integrity hash for that version. Install again, from a registry that ` +
+        'provides hashes.';
 }

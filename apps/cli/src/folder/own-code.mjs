@@ -102,7 +102,7 @@ export class OwnCode {
     if (key === '*' || this.#manifests.declarationOf(path, packageNameOf(specifier)))
       return undefined;
     return {
-      refusal: `"paths" of ${config} makes ${specifier} ${targets.join(' or ')}, which is missing.`,
+      refusal: `"paths" of ${config} maps ${specifier} to ${targets.join(' or ')}, which is missing.`,
     };
   }
 

@@ -138,9 +138,7 @@ export function findPassedOver(reader, used) {
     .flatMap((file) => {
       const reason = used.has(file) ? undefined : reasonOf(file);
       if (reason === undefined) return [];
-      return [
-        { file, reason: reader.kindOf(file) === 'none' ? 'it is a link to nothing' : reason },
-      ];
+      return [{ file, reason: reader.kindOf(file) === 'none' ? 'it is a broken link' : reason }];
     });
   const ofIndexes = reader
     .list('indexes')

@@ -221,7 +221,7 @@ export class PythonFiles {
         this.#leftOut.set(path, `it is hidden, or has the name of a tool's file. ${ADVICE}`);
     for (const path of reader.list(folder).map((one) => posix.normalize(one))) {
       const kind = reader.kindOf(path);
-      if (kind === 'none') this.#leftOut.set(path, 'it is a link to nothing, or no file');
+      if (kind === 'none') this.#leftOut.set(path, 'it is a broken link, or not a file');
       else if (reader.leadsBack(path)) this.#leftOut.set(path, 'it is a link to a folder above it');
       else if (kind === 'folder') this.#addFolder(path, isForOthers, above ?? this.#whyNot(path));
       else if (isPythonTest(path)) this.#leftOut.set(path, `it is a test. ${ADVICE}`);
@@ -259,13 +259,18 @@ export class PythonFiles {
     if (UNFIT_PATH.test(path))
       return { path, why: 'its path is too long, or has a backslash or a control character' };
     if (!reader.isReadable(path)) return { path, why: 'it cannot be read' };
-    return reader.sizeOf(path) > BLOB_BYTES_MAX ? { path, why: 'a file may have 1 GB' } : undefined;
+    return reader.sizeOf(path) > BLOB_BYTES_MAX
+      ? { path, why: 'a file may have at most 1 GB' }
+      : undefined;
   }
 
   /** All of it, since a function would take a part for the whole. */
   #withholdUnnamed() {
     const advice = 'Name those that it does not need in "exclude" of stormglass.json';
-    const reason = { path: this.folder, why: `a function may have ${BLOBS_MAX} files. ${advice}` };
+    const reason = {
+      path: this.folder,
+      why: `a function may have at most ${BLOBS_MAX} files. ${advice}`,
+    };
     for (const path of this.unnamed.map((file) => this.pathOf(file))) {
       this.#ranks.delete(path);
       this.#withheld.set(path, reason);
@@ -403,11 +408,16 @@ export class PythonFiles {
     const large = paths.find((path) => this.#reader.sizeOf(path) > BLOB_BYTES_MAX);
     if (large !== undefined) {
       const megabytes = Math.ceil(this.#reader.sizeOf(large) / 2 ** 20);
-      throw unreadable(`A file may have 1 GB, and this has ${megabytes} MB. ${advice}`, {
-        file: large,
-      });
+      throw unreadable(
+        `A file may have at most 1 GB, and this file has ${megabytes} MB. ${advice}`,
+        {
+          file: large,
+        },
+      );
     }
     if (paths.length > BLOBS_MAX)
-      throw unreadable(`A function may have ${BLOBS_MAX} files. ${advice}`, { file: this.folder });
+      throw unreadable(`A function may have at most ${BLOBS_MAX} files. ${advice}`, {
+        file: this.folder,
+      });
   }
 }

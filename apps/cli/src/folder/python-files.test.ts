@@ -238,7 +238,7 @@ test('data that nothing names and that the server would refuse stops no deploy',
   expect(sentFrom(folder)['f']).toEqual(sentFrom(folderWith(inOwnFolder({ 'main.py': PY })))['f']);
   expect(bundleIn(folder).remarks).toEqual([
     expect.stringContaining('Icon\r is not deployed'),
-    'functions/f/train.bin is not deployed: a file may have 1 GB.',
+    'functions/f/train.bin is not deployed: a file may have at most 1 GB.',
   ]);
 });
 
@@ -259,7 +259,7 @@ test('a file of more than 1 GB that the settings name is refused before it is re
   });
   truncateSync(join(folder, 'functions/f/model.bin'), 2 ** 30 + 1);
   expect(() => bundleIn(folder)).toThrow(
-    'functions/f/model.bin: A file may have 1 GB, and this has 1025 MB',
+    'functions/f/model.bin: A file may have at most 1 GB, and this file has 1025 MB',
   );
 });
 

@@ -97,7 +97,7 @@ test("a project's package from a URL or a path stops no deploy", () => {
   const files = { 'functions/a.py': PY, 'pyproject.toml': `${PROJECT}numpy = { git = "x" }` };
   expect(sentWith(files).packages).toEqual({ 'requests[socks]': '*' });
   expect(bundleIn(folderWith(files)).remarks).toEqual([
-    expect.stringMatching(/^pyproject\.toml:4: numpy is left out\. .*no URL/u),
+    expect.stringMatching(/^pyproject\.toml:4: numpy is left out\. .*from URLs/u),
   ]);
 });
 
@@ -213,7 +213,7 @@ test.each([
       'pyproject.toml':
         '[project]\ndependencies = ["six"]\n[tool.uv]\nconstraint-dependencies = ["six<2"]',
     },
-    /constraint-dependencies counts only through a lock/u,
+    /constraint-dependencies takes effect only through a lock/u,
   ],
   [standardLock('name = "shop"\ndirectory = { path = ".", editable = true }'), /^$/u],
 ])('what the server does not follow is reported, and stops no deploy: %#', (files, remark) => {

@@ -38,7 +38,7 @@ function findEntries(reader, settings) {
     const rival = entries.get(name);
     if (rival !== undefined && isPython(path) && !isPython(rival)) continue;
     if (rival !== undefined && isPython(path) === isPython(rival)) {
-      const detail = `${rival} is the function ${name} too. Remove or rename one.`;
+      const detail = `${rival} also defines the function ${name}. Remove or rename one.`;
       throw unreadable(detail, { file: path });
     }
     entries.set(name, path);
@@ -307,9 +307,9 @@ export class FolderBundle {
       );
     if (this.text === before) return false;
     this.#ofOlderServer = [
-      'This server is of an earlier release. It checks no hashes of packages, and takes no blobs.',
+      'This server runs an earlier release. It does not check package hashes or accept blobs.',
       ...this.blobs.map(
-        ({ file }) => `${file} is not deployed: it is too large for this server, or no text.`,
+        ({ file }) => `${file} is not deployed: it is too large for this server, or is not text.`,
       ),
     ];
     return true;
@@ -331,7 +331,7 @@ export class FolderBundle {
       .map((unaccounted) => {
         const { file } = unaccounted;
         const rival = isPython(file) ? this.#entries.get(functionAt(file) ?? '') : undefined;
-        const reason = rival === undefined ? this.#helpers.get(file) : `${rival} has its name`;
+        const reason = rival === undefined ? this.#helpers.get(file) : `${rival} has the same name`;
         return reason === undefined ? unaccounted : { file, reason };
       });
   }
@@ -491,7 +491,10 @@ export class FolderBundle {
     if (problem.type === 'ineffective-declaration') return problem;
     const [first] = problem.errors ?? [];
     if (first?.field.endsWith('/edition') === true && first.message.includes('no such'))
-      return { ...problem, detail: 'This server is of an earlier release, and knows no edition.' };
+      return {
+        ...problem,
+        detail: 'This server runs an earlier release that does not support editions.',
+      };
     const [list, index, ...field] = wrongFieldOf(problem);
     if (list === 'indexes') return this.#locateInIndex(problem, index, field);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;
@@ -513,7 +516,10 @@ export class FolderBundle {
   #locateInIndex(problem, at, path) {
     const file = [...this.#bodies.keys()].filter((key) => key.startsWith('indexes/'))[Number(at)];
     if (file === undefined)
-      return { ...problem, detail: 'This server is of an earlier release, and has no indexes.' };
+      return {
+        ...problem,
+        detail: 'This server runs an earlier release that does not support indexes.',
+      };
     const detail = problem.detail.replace(`indexes/${at}/`, '');
     return { ...problem, detail, ...this.#reader.placeOf(file, path) };
   }

@@ -24,7 +24,7 @@ const CLAUSE = /^(?:===?|[<>]=?|[!~]=)v?\d[\w.*+!-]*$/u;
 const INCLUDE = /^(-r|-c|--requirement|--constraint)[\s=]*(["']?)(.+)\2$/u;
 const LOCATED = /^(?:-e|--editable|[./~\\]|[a-z]:\\)|:\/\/|@|\.(?:whl|zip|tar\.gz)$/iu;
 const NO_LOCATION =
-  'The server installs no URL and no path. Name a package, or put the code into lib/.';
+  'The server does not install from URLs or paths. Name a package, or put the code into lib/.';
 /** These choose an index or a kind of file, which is up to the server's pip. */
 const OPTION_OF_PIP = new RegExp(
   '^(?:-[if]|--(?:(?:extra-)?index-url|no-index|find-links|trusted-host|pre|' +
@@ -176,7 +176,8 @@ export class Requirements {
     const more = others.length === 0 ? '' : ` and ${others.length} more`;
     this.remarks.add(
       `${place.file}:${place.line}: constraints limit only the packages that ${file} names, ` +
-        `so not ${name}${more}. Name there those that the function needs.`,
+        `so they do not apply to ${name}${more}. List the packages that the function needs in ` +
+        'that file.',
     );
   }
 
@@ -315,11 +316,12 @@ export class Requirements {
     }
     if (overridesOf(project).length > 0)
       this.#noteUnmet(
-        `${file}: override-dependencies counts only through a lock file. Run \`uv lock\`.`,
+        `${file}: override-dependencies takes effect only through a lock file. Run \`uv lock\`.`,
       );
     if (textsAt(project, 'tool', 'uv', 'constraint-dependencies').length > 0)
       this.remarks.add(
-        `${file}: constraint-dependencies counts only through a lock file, so the server may take any version. Run \`uv lock\`.`,
+        `${file}: constraint-dependencies takes effect only through a lock file, so the ` +
+          'server may take any version. Run `uv lock`.',
       );
     for (const path of UNREAD_LOCKS.map((lock) => posix.join(folder, lock)))
       if (reader.kindOf(path) === 'file')
@@ -400,7 +402,8 @@ export class Requirements {
     const clauses = range.replaceAll(/^\(|\)$|\s/gu, '').match(/[^,]+/gu) ?? [];
     if (name === undefined || !clauses.every((clause) => CLAUSE.test(clause)))
       throw unreadable(
-        `'${written}' is not a requirement. Write one package a line, such as numpy or numpy==2.1.0.`,
+        `'${written}' is not a requirement. Write one package per line, such as numpy or ` +
+          'numpy==2.1.0.',
         place,
       );
     if (hashes.length > 0 && !(hashes.some((hash) => SHA256.test(hash)) && /==[^*]*$/u.test(range)))

@@ -98,7 +98,6 @@ export function writeFolder(folder, plan) {
   }
   const [lost] = lackingIn(folder, plan);
   if (lost === undefined) return changed.map(({ file }) => file);
-  const detail =
-    'Another file took its place: this disk does not tell capitals from small letters.';
+  const detail = 'Another file took its place: this disk is not case-sensitive.';
   throw unreadable(`${detail} Export to a .json file.`, { file: lost.file });
 }

@@ -165,7 +165,7 @@ export class Admission {
   /** Like a cookie, a personal link opens nothing by itself after the person's `until`. */
   #decidePersonalLink(person: SignIn): Decision {
     if (this.#deps.signIns.isValid(person)) return { kind: 'personal', person };
-    const detail = `Welcome back, ${person.name}. Your last sign-in has ended, so type today's code too.`;
+    const detail = `Welcome back, ${person.name}. Your last sign-in has expired, so type today's code too.`;
     return refused('invitation-over', detail, { isPersonal: true });
   }
 
@@ -192,7 +192,7 @@ export class Admission {
           : undefined
         : personalLinks.holderOf(readSecret(personalLink));
     if (personalLink !== undefined && holder === undefined) {
-      const detail = 'Nobody here knows this personal link. Paste all of it, or join without it.';
+      const detail = 'This personal link is not recognized. Paste all of it, or join without it.';
       return refused('wrong-secret', detail, { isPersonal: true });
     }
     if (holder !== undefined && signIns.isValid(holder) && gainsNothing(holder, invitation))
@@ -208,13 +208,16 @@ export class Admission {
     const by = this.#inviterOf(invitation);
     if (invitations.placesTaken(invitation) >= peopleMax) {
       const places = peopleMax === 1 ? 'The only place is' : `All ${peopleMax} places are`;
-      return refused('class-full', `${places} taken. Ask ${by} for one more.`, { peopleMax, by });
+      return refused('class-full', `${places} taken. Ask ${by} for another place.`, {
+        peopleMax,
+        by,
+      });
     }
     if (
       known === undefined &&
       signIns.invited().filter(signIns.matchesToken).length >= PEOPLE_MAX
     ) {
-      const detail = `This server keeps ${PEOPLE_MAX} people at most. Ask ${by} to close the earlier class.`;
+      const detail = `This server allows at most ${PEOPLE_MAX} people. Ask ${by} to close the earlier class.`;
       return refused('class-full', detail, { peopleMax: PEOPLE_MAX, by });
     }
     return { kind: 'invited', invitation, known };
@@ -227,12 +230,12 @@ export class Admission {
 
   #wrongSecretDetail(secret: string): string {
     if (isTokenSecret(secret)) return 'This token is unknown here, was deleted, or has expired.';
-    if (isLinkSecret(secret)) return 'Nobody here knows this link. Ask for a new one.';
+    if (isLinkSecret(secret)) return 'This link is not recognized. Ask for a new one.';
     const isMeantAsCode =
       isCode(secret) ||
       (secret.length < TOKEN_LENGTH_MIN && this.#deps.invitations.open().length > 0);
     return isMeantAsCode
-      ? 'Nobody here knows this code. Compare it with the wall: four letters, four digits.'
+      ? 'This code is not recognized. Compare it with the wall: four letters, four digits.'
       : 'That is not the token of this server.';
   }
 }

@@ -108,13 +108,13 @@ export class NamedTokens {
     const expiresAtMs = expiresAt === undefined ? undefined : Date.parse(expiresAt);
     const token = { name, role, createdAtMs: Math.floor(this.#nowMs()), expiresAtMs };
     if ((expiresAtMs ?? Infinity) <= token.createdAtMs)
-      return fail({ type: 'invalid-request', detail: '"expiresAt" lies in the past.' });
+      return fail({ type: 'invalid-request', detail: '"expiresAt" is in the past.' });
     const secret = SECRET_PREFIX + randomBytes(SECRET_BYTES).toString('hex');
     const key = keyOfSecret(secret);
     const saved = await this.#table.change(() => {
-      const taken = `A token is called ${name} already. Choose another name, or delete that one.`;
+      const taken = `A token called ${name} already exists. Choose another name, or delete that token.`;
       if (this.#keyOfName(name) !== undefined) return fail({ type: 'name-taken', detail: taken });
-      const detail = `A server keeps ${TOKENS_MAX} tokens at most. Delete one first.`;
+      const detail = `A server can have at most ${TOKENS_MAX} tokens. Delete one first.`;
       if (this.#table.size >= TOKENS_MAX) return fail({ type: 'invalid-request', detail });
       return succeed([[key, token]]);
     });

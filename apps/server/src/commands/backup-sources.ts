@@ -49,9 +49,9 @@ async function* fromServer({ dataDir, token }: Config, holder: string): AsyncGen
   const address = readAddress(dataDir);
   if (address === undefined) {
     throw new CommandFailed(
-      `${holder} uses ${dataDir} and takes no requests for backups: it is starting, or found the disk ` +
-        'full when it did, or it is another backup, a restore or an earlier release. Try again in a ' +
-        'moment, or stop it.',
+      `${holder} uses ${dataDir} and does not accept backup requests: it is starting, or ` +
+        'found the disk full at startup, or it is another backup, a restore or an earlier ' +
+        'release. Try again in a moment, or stop it.',
     );
   }
   const { url, instance } = address;
@@ -75,12 +75,12 @@ async function* fromServer({ dataDir, token }: Config, holder: string): AsyncGen
     );
   }
   if (answer.headers[INSTANCE_HEADER] !== instance)
-    throw new CommandFailed(`The server at ${url} is not the one of ${dataDir}. ${elsewhere}`);
+    throw new CommandFailed(`The server at ${url} does not use ${dataDir}. ${elsewhere}`);
   try {
     yield* answer;
   } catch {
     throw new CommandFailed(
-      `The server at ${url} stopped sending: it has ended, or its log says why.`,
+      `The server at ${url} stopped sending: it has exited, or its log says why.`,
     );
   }
 }

@@ -13,8 +13,8 @@ import { withProgress } from './progress-line.ts';
 const ON_HOLD =
   'Every space is on hold. `stormglass holds` shows what is due, and `stormglass unhold --all` lets it continue.';
 const NOT_ON_HOLD =
-  'Warning: at its start this data continues with its runs and schedules, and sends their requests again. ' +
-  'For a drill, or to look first, restore with --hold.';
+  'Warning: a server that starts on this data continues its runs and schedules, and sends ' +
+  'their requests again. For a drill, or to inspect the data first, restore with --hold.';
 
 function lockFolder(dataDir: string): DataLock {
   mkdirSync(dataDir, { recursive: true });
@@ -45,7 +45,7 @@ export async function restore(
   );
   if (storageVersion > STORAGE_VERSION)
     throw new CommandFailed(
-      `${file} was made by a newer release of Stormglass. Restore it with that one.`,
+      `${file} was made by a newer release of Stormglass. Restore it with that release.`,
     );
   const lock = lockFolder(dataDir);
   const replaced = await withProgress('Unpacking', (onProgress) =>
@@ -54,7 +54,7 @@ export async function restore(
   for (const omission of omissions) console.error(omission);
   console.log(`${dataDir} now has the data of ${takenAt}.`);
   if (replaced !== undefined)
-    console.log(`What it had before is in ${replaced}. Delete that when you no longer need it.`);
+    console.log(`Its previous data is in ${replaced}. Delete that when you no longer need it.`);
   console.log(startsOnHold ? ON_HOLD : NOT_ON_HOLD);
   const nodes = stores.length - 1;
   if (nodes !== storageNodes) console.log(`Start the server with STORAGE_NODES=${nodes}.`);

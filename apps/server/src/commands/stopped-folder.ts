@@ -22,7 +22,7 @@ export interface StoppedFolder extends AsyncDisposable {
  */
 export async function openStoppedFolder(dataDir: string, remedy: string): Promise<StoppedFolder> {
   if (!existsSync(folderOfStore(dataDir, OWN_STORE)))
-    throw new CommandFailed(`${dataDir} has no data of Stormglass. ${remedy}`);
+    throw new CommandFailed(`${dataDir} has no Stormglass data. ${remedy}`);
   const lock = new DataLock(dataDir);
   try {
     finishRestore(dataDir);

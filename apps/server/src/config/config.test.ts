@@ -32,7 +32,7 @@ test('a label gets the files that match, and a required jail overrules PYTHON_UN
 });
 
 test.each([
-  [{ PORT: 'abc' }, /^PORT does not fit: .*"abc"/u],
+  [{ PORT: 'abc' }, /^PORT is invalid: .*"abc"/u],
   [{ PORT: '70000' }, /^PORT /u],
   [{ WORKERS: '0' }, /^WORKERS /u],
   [{ WORKERS: '4', WORKERS_MAX: '3' }, /WORKERS_MAX=3 is less than .*WORKERS=4/u],
@@ -40,7 +40,7 @@ test.each([
   [{ ENGINE: 'postgres://db/glass', WORKERS: '16' }, /^WORKERS=16 .* 15 workers/u],
   [{ CLUSTER_ADDRESS: '10.0.0.7' }, /^CLUSTER_ADDRESS .*host:port/u],
   [{ LABELS: 'gpu,*' }, /^LABELS .*not \*/u],
-  [{ DEVICES: 'gpu=/dev/null' }, /^DEVICES does not fit: expected JSON/u],
+  [{ DEVICES: 'gpu=/dev/null' }, /^DEVICES is invalid: expected JSON/u],
   [{ DEVICES: '{"gpu": ["/dev/null"]}' }, /^DEVICES names the label gpu, which LABELS lacks/u],
   [{ LABELS: 'gpu', DEVICES: '{"gpu": ["/dev/absent*"]}' }, /^DEVICES .* gpu no file/u],
   [{ PYTHON_MEMORY_MB: '0' }, /^PYTHON_MEMORY_MB /u],

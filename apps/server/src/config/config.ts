@@ -355,7 +355,7 @@ function workersFault(workers: number, workersMax: number, limit: number): strin
   if (workersMax >= workers) return undefined;
   return (
     `WORKERS_MAX=${workersMax} is less than the usual number of workers, WORKERS=${workers}. ` +
-    'Raise the one or lower the other.'
+    'Raise WORKERS_MAX or lower WORKERS.'
   );
 }
 
@@ -365,7 +365,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     const [issue] = parsed.error.issues;
     const name = String(issue?.path[0] ?? 'The environment');
     const came = ` (it is ${JSON.stringify(variables[name])})`;
-    return { ok: false, message: `${name} does not fit: ${issue?.message}${came}.` };
+    return { ok: false, message: `${name} is invalid: ${issue?.message}${came}.` };
   }
   const values = parsed.data;
   const isClass = values.STORMGLASS_CLASS === 'yes';
@@ -379,7 +379,9 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     return { ok: false, message };
   }
   if (values.SECRETS_KEY !== undefined && values.SECRETS_KEY.length < SECRETS_KEY_LENGTH_MIN) {
-    const message = `SECRETS_KEY needs at least ${SECRETS_KEY_LENGTH_MIN} characters. "openssl rand -hex 32" makes one.`;
+    const message =
+      `SECRETS_KEY needs at least ${SECRETS_KEY_LENGTH_MIN} characters. "openssl rand -hex ` +
+      '32" generates such a key.';
     return { ok: false, message };
   }
   if (values.PORT !== 0 && values.ENDPOINTS_PORT === values.PORT)

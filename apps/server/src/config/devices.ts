@@ -24,7 +24,7 @@ export function devicesOf(
 ): Record<string, readonly string[]> | string {
   const parsed = patternsByLabel.safeParse(jsonOf(text));
   if (!parsed.success)
-    return `DEVICES does not fit: expected JSON such as {"gpu": ["/dev/nvidia*"]} (it is ${text}).`;
+    return `DEVICES is invalid: expected JSON such as {"gpu": ["/dev/nvidia*"]} (it is ${text}).`;
   const devices = new Map<string, readonly string[]>();
   for (const [label, patterns] of Object.entries(parsed.data)) {
     if (!labels.includes(label))

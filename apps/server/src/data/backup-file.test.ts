@@ -27,7 +27,7 @@ test('the frames come back, however the file is cut into chunks', async () => {
 test('a file that is cut anywhere is refused as cut', async () => {
   const whole = await encoded(FRAMES);
   for (let length = 1; length < whole.length; length += 1)
-    await expect(check(whole.subarray(0, length))).rejects.toThrow('is cut short');
+    await expect(check(whole.subarray(0, length))).rejects.toThrow('is truncated');
 });
 
 test('a flipped bit is refused, or changes no frame', async () => {

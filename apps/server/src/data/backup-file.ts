@@ -99,7 +99,7 @@ class ByteReader {
   }
 }
 
-const CUT = 'is cut short: its end is missing';
+const CUT = 'is truncated: its end is missing';
 const DAMAGED = 'is damaged';
 
 function checkFirstLine(line: Buffer): void {

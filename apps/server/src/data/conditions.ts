@@ -7,7 +7,10 @@ import type { Logger } from 'pino';
 
 /** For callers who may not see the details, which contain keys, paths and addresses. */
 export const withoutDetails = (conditions: readonly Condition[]): Condition[] =>
-  conditions.map(({ type }) => ({ type, detail: `${type}: ask with the token, or see the log.` }));
+  conditions.map(({ type }) => ({
+    type,
+    detail: `${type}: send the token to see the details, or see the log.`,
+  }));
 
 export class Conditions {
   readonly #logger: Logger;

@@ -72,7 +72,8 @@ async function openPurged(settings: FolderSettings, logger: Logger): Promise<rea
   if (purge.bytesLeft(settings.dataDir, opened) > START_PURGE_BYTES_MAX) {
     removeCopies(opened);
     logger.warn(
-      'Deleted data is still in the files of DATA_DIR. The next stop purges it, if it gets the time.',
+      'Deleted data is still in the files of DATA_DIR. The next stop purges it, if it has ' +
+        'enough time.',
     );
     return opened;
   }
@@ -130,7 +131,8 @@ export class DataFolder {
       const replaced = finishRestore(dataDir);
       if (replaced !== undefined)
         logger.warn(
-          `An interrupted restore is finished. The data that it replaced is in ${replaced}.`,
+          'An interrupted restore has now been completed. The data that it replaced is in ' +
+            `${replaced}.`,
         );
       removeBackupCopies(dataDir);
       const opened = await openPurged(settings, logger);
@@ -302,9 +304,9 @@ export class DataFolder {
     );
     if (gone === undefined && this.#lock.keep()) return undefined;
     const detail =
-      `${gone?.file ?? this.#lock.path} is missing: it was removed or replaced while the server ran. ` +
-      'Writes are refused, as a restart would lose them. Move it back; or read out what you need, ' +
-      'restore DATA_DIR from a backup and restart.';
+      `${gone?.file ?? this.#lock.path} is missing: it was removed or replaced while the ` +
+      'server ran. Writes are refused, as a restart would lose them. Move it back; or copy ' +
+      'out what you need, restore DATA_DIR from a backup and restart.';
     return { type: 'unavailable', detail };
   }
 }

@@ -14,6 +14,7 @@ export const hasLocalCluster = (dataDir: string): boolean =>
   existsSync(localPostgresFolderOf(dataDir));
 
 export const localClusterNotice = (dataDir: string): readonly string[] => [
-  `${dataDir} has a local cluster, whose data is in no single server and in no backup. "cluster local" starts it.`,
+  `${dataDir} has a local cluster, whose data cannot be used by a single server or a backup. ` +
+    '"cluster local" starts it.',
   'To save its data, stop it, run "cluster export NEW_FOLDER" with this DATA_DIR, and back up that folder.',
 ];

@@ -111,8 +111,8 @@ async function checkNodeCount(
   const written = marked ?? countNodeFolders(dataDir);
   if (written === storageNodes || written === 0) return;
   const what =
-    `${dataDir} was written with STORAGE_NODES=${written}; ` +
-    `with ${storageNodes} keys may be missed.`;
+    `${dataDir} was written with STORAGE_NODES=${written}; with ${storageNodes} nodes, keys ` +
+    'may be missed.';
   // Earlier releases stored no node count and left unused folders behind, so their count is a guess.
   if (marked === undefined || acceptsDataLoss) logger.warn(what);
   else {
@@ -127,7 +127,7 @@ async function shrinkageOf({ file, store }: OpenStore): Promise<readonly string[
   const mark = await readMark(store);
   if (typeof mark === 'string' || sizeOf(file) >= mark.fileBytes) return [];
   return [
-    `${file} is truncated, behind its last record: it has ${sizeOf(file)} of ${mark.fileBytes} bytes`,
+    `${file} is truncated, after its last record: it has ${sizeOf(file)} of ${mark.fileBytes} bytes`,
   ];
 }
 
@@ -141,7 +141,7 @@ async function foreignStoreFaults([own, ...nodes]: readonly OpenStore[]): Promis
   const faults: string[] = [];
   for (const { name, file, store } of nodes) {
     if (belongsTo(mark, name, await readMark(store))) continue;
-    faults.push(`${file} does not go with ${own.file}: one of them is from another place or time`);
+    faults.push(`${file} does not match ${own.file}: one of them is from another place or time`);
   }
   return faults;
 }
@@ -157,9 +157,9 @@ const outdatedIn =
     if (keys.length === 0) return outdated;
     const named = keys.slice(0, OUTDATED_NAMED_MAX).map(describeStoreKey).join(', ');
     logger.warn(
-      `After a crash, an older release has run on ${dataDir} without its last commits. They are completed ` +
-        `now, except where that could undo a later write: ${named}` +
-        (keys.length > OUTDATED_NAMED_MAX ? ` and ${keys.length - OUTDATED_NAMED_MAX} more.` : '.'),
+      `After a crash, an older release ran on ${dataDir} without its last commits. They are ` +
+        'completed now, except where that could undo a later write: ' +
+        `${named}${keys.length > OUTDATED_NAMED_MAX ? ` and ${keys.length - OUTDATED_NAMED_MAX} more.` : '.'}`,
     );
     return outdated;
   };

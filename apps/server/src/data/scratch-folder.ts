@@ -17,9 +17,9 @@ const UNLOCKED_MS_MAX = 10_000;
 export function refuseEmbeddedData(dataDir: string): void {
   if (![OWN_STORE, NODES_FOLDER].some((name) => existsSync(join(dataDir, name)))) return;
   throw new CannotStart(
-    `${dataDir} holds the data of a single machine, which a cluster does not read. ` +
-      `To take it along, run "stormglass cluster import ${dataDir}" (or "npm run cluster -- import …"). ` +
-      'Then, or to leave it out, set DATA_DIR to another folder.',
+    `${dataDir} holds the data of a single machine, which a cluster does not read. To import ` +
+      `it, run "stormglass cluster import ${dataDir}" (or "npm run cluster -- import …"). ` +
+      'Whether or not you import it, set DATA_DIR to another folder.',
   );
 }
 

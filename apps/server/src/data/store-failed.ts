@@ -7,7 +7,8 @@ export class StoreFailed extends Error {
   constructor(storage: string, cause: unknown) {
     const why = cause instanceof Error ? cause.message : String(cause);
     super(
-      `The store of ${storage} failed (${why}), so the server ends. Check the disk of DATA_DIR.`,
+      `The store of ${storage} failed (${why}), so the server is stopping. Check the disk of ` +
+        'DATA_DIR.',
       { cause },
     );
   }

@@ -35,7 +35,7 @@ export function failureOfReading(outcome: Unanswered): Pick<Failure, 'type' | 'd
     return { type: 'body-too-large', detail };
   }
   if (!isOutOfMemory(outcome.error)) {
-    const detail = `The thread that reads large bodies has failed (${String(outcome.error)}). Try again.`;
+    const detail = `The thread that reads large bodies failed (${String(outcome.error)}). Try again.`;
     return { type: 'unavailable', detail };
   }
   return {

@@ -195,13 +195,14 @@ export function openApiDocument(
       version,
       description:
         'Functions, DAGs of functions, invocations, keys, and the cluster they run on. ' +
-        'Bodies are JSON or MessagePack; in JSON a binary value is `{"$bytes": base64}`. ' +
-        `Any request may also be answered with ${EVERYWHERE}. ` +
-        '`x-needs` is the lowest role that may call an operation, and `x-token-needs` that of a named token. ' +
-        '`x-unknown-parameters` says what becomes of a query parameter that it does not list: writes, and ' +
-        'lists with filters, refuse it with 400, unless its name begins with `_`. A write also refuses ' +
-        '`If-Match` and `If-None-Match` unless it lists them; every `GET` evaluates them. ' +
-        'The live stream is a WebSocket at `/api/v1/events`.',
+        'Bodies are JSON or MessagePack; in JSON a binary value is `{"$bytes": base64}`. Any ' +
+        `request may also be answered with ${EVERYWHERE}. \`x-needs\` is the lowest role that ` +
+        'may call an operation, and `x-token-needs` the lowest role for a named token. ' +
+        '`x-unknown-parameters` says what happens to a query parameter that the operation ' +
+        'does not list: writes, and lists with filters, refuse it with 400, unless its name ' +
+        'begins with `_`. A write also refuses `If-Match` and `If-None-Match` unless it ' +
+        'lists them; every `GET` evaluates them. The live stream is a WebSocket at ' +
+        '`/api/v1/events`.',
     },
     paths: Object.fromEntries(paths),
     // The empty requirement is for servers without a token.

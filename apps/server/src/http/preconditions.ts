@@ -95,8 +95,8 @@ export function conditionalRead(headers: IncomingHttpHeaders, answer: HttpAnswer
   const etag = etagIn(json?.headers);
   const ifMatch = preconditionOf({ headers })?.ifMatch ?? '*';
   if (ifMatch !== '*' && (etag === undefined || !ifMatch.includes(etag))) {
-    const what = etag === undefined ? 'has no tag' : 'has another tag by now';
-    const detail = `What this address answers ${what}. Ask without If-Match.`;
+    const what = etag === undefined ? 'has no tag' : 'now has a different tag';
+    const detail = `The resource at this address ${what}. Send the request without If-Match.`;
     return conflictAnswer({ headers }, { type: 'version-conflict', detail }, json);
   }
   const held = tagsIn(headers['if-none-match'], 'weak') ?? [];

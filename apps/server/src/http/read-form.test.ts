@@ -41,7 +41,7 @@ test.each([
       ['t', 'ö'],
     ],
   ],
-  ['tag=J%F6rg', '; charset=utf-8', 'The form has bytes that are not utf-8, its charset.'],
+  ['tag=J%F6rg', '; charset=utf-8', 'The form has bytes that are not valid in its charset, utf-8.'],
   ['tag=J%F6rg', '; charset=martian', 'The form has the unknown charset martian.'],
 ])('the form %s%s', (body, parameters, expected) => {
   expect(shown(readUrlEncoded(latin1(body), FORM + parameters))).toEqual(expected);

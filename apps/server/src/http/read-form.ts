@@ -32,7 +32,7 @@ function decode(bytes: Uint8Array, stated: string | undefined): string {
     throw new UnreadableForm(
       error instanceof RangeError
         ? `The form has the unknown charset ${name}.`
-        : `The form has bytes that are not ${name}, its charset.`,
+        : `The form has bytes that are not valid in its charset, ${name}.`,
     );
   }
 }

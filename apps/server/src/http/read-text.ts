@@ -14,6 +14,6 @@ export function transcoded(bytes: Uint8Array, contentType: string): Result<strin
   const detail =
     encoding === undefined
       ? `The body has the unknown charset ${name}.`
-      : `The body has bytes that are not ${name}, its charset.`;
+      : `The body has bytes that are not valid in its charset, ${name}.`;
   return fail({ type: 'invalid-request', detail });
 }

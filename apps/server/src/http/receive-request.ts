@@ -19,7 +19,7 @@ const FAILURES: Readonly<Record<Exclude<BodyRefusal, 'too-large'>, Failure>> = {
   },
   'no-room': {
     type: 'overloaded',
-    detail: 'The body has waited two minutes behind other large ones. Try again in a moment.',
+    detail: 'The body waited two minutes behind other large bodies. Try again in a moment.',
   },
 };
 

@@ -18,9 +18,10 @@ import type { Dag } from '@stormglass/core';
 export const contractHeader = {
   name: 'Stormglass-Contract',
   description:
-    "The client's contract version. Without it, rows with a value that is newer than version 16 are left out. " +
-    'Below 18, so are DAGs with a sub-DAG or an edge without a parameter, and below 19 those with a wait. ' +
-    'Without it or below 20, so are Python functions. Without it, a trace has no `cache.refused`.',
+    "The client's contract version. Without it, rows with a value that is newer than version " +
+    '16 are left out. Below 18, DAGs with a sub-DAG or an edge without a parameter are left ' +
+    'out, and below 19, DAGs with a wait. Without it or below 20, Python functions are left ' +
+    'out. Without it, a trace has no `cache.refused`.',
 };
 
 type Enumeration = keyof typeof releasedValues;

@@ -184,7 +184,8 @@ function installShutdownHandlers(logger: Logger, progress: Progress): End {
   process.on('uncaughtException', (error) => {
     // Only the first error is logged; errors during shutdown follow from it.
     const isDisk = error instanceof StoreFailed;
-    if (!isEnding) logger.fatal({ err: error }, isDisk ? error.message : 'a bug ends the server');
+    if (!isEnding)
+      logger.fatal({ err: error }, isDisk ? error.message : 'a bug stopped the server');
     end(isDisk ? 'a store failed' : 'a bug', EXIT_BUG);
   });
   return end;

@@ -48,7 +48,7 @@ test('a port in use is one line with the remedy, and no cluster is started', asy
   );
   await expect(second).rejects.toThrow(CannotListen);
   await expect(second).rejects.toThrow(
-    `Port ${port} is in use. Stop what runs there, or take another port: PORT=${Number(port) + 2} npm start`,
+    `Port ${port} is in use. Stop the program that uses it, or choose another port: PORT=${Number(port) + 2} npm start`,
   );
   expect(starts).toBe(0);
   await first.close();

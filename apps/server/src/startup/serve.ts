@@ -80,12 +80,13 @@ function listenFailure(error: NodeJS.ErrnoException, config: Config): CannotList
       // If another Stormglass runs there, its endpoints have the next port.
       const other = withPort(port + 2);
       return new CannotListen(
-        `Port ${port} is in use. Stop what runs there, or take another port: ${other}`,
+        `Port ${port} is in use. Stop the program that uses it, or choose another port: ${other}`,
       );
     }
     case 'EACCES':
       return new CannotListen(
-        `Port ${port} needs more rights than this user has. Take one above 1023: ${withPort(4_600)}`,
+        `Port ${port} needs more rights than this user has. Choose a port above 1023: ` +
+          withPort(4_600),
       );
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':

@@ -11,8 +11,7 @@ import { writeProblem } from '../http/answer.ts';
 import { problemFor } from '../http/problem-document.ts';
 import type { Front } from './serve.ts';
 
-const STOPPING =
-  'The server is stopping. Nothing of this request has taken effect; try again in a moment.';
+const STOPPING = 'The server is stopping. This request had no effect; try again in a moment.';
 
 export const soleFront = ({ machines, client }: Cluster, endpoints: EndpointsPort): Front => ({
   settings: { endpoints },

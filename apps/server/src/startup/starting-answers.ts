@@ -17,7 +17,7 @@ import { hostName } from '../api/plugins/security.ts';
 const PROBE_WAIT_MS = 10_000;
 
 const NOT_JOINED =
-  'This machine has not joined its cluster yet, and keeps trying. Nothing of this request has taken ' +
+  'This machine has not joined its cluster yet, and keeps trying. This request had no ' +
   'effect; ask another machine, or try again in a moment.';
 
 /** The faults that hold a start up. */

@@ -55,9 +55,7 @@ function useLevelRepair(isOpen: boolean): void {
     if (!isAsked || !isOpen) return;
     setLevel('serializable');
     changeQuery({ repair: undefined });
-    showNote(
-      'The draft is now Serializable: of two such runs, one starts again. Try Run two at once.',
-    );
+    showNote('The draft is now Serializable: of two such runs, one restarts. Try Run two at once.');
   }, [isAsked, isOpen]);
 }
 

@@ -75,7 +75,7 @@ export async function runTwo(
   if (refused !== undefined)
     return {
       ok: true,
-      value: { invocation: last, note: `Only one run has started. ${refused.detail}` },
+      value: { invocation: last, note: `Only one run started. ${refused.detail}` },
     };
   const runs = await Promise.all(invocations.map((id) => markedRun(backend, id)));
   const [anomaly] = runs.flatMap((run) => {

@@ -7,7 +7,7 @@ import { Drawer } from '../author/edits/testkit/drawer.ts';
 import { GroupCard } from '../inspect/runs/GroupCard.tsx';
 
 const TIME = '2027-01-04T17:18:23.000Z';
-const message = 'The run has sent a POST of all-item[3] to shop.example.';
+const message = 'The run sent a POST of all-item[3] to shop.example.';
 const run = {
   invocation: 'i',
   dag: 'sync',

@@ -19,7 +19,7 @@ test.each([
   ],
   [
     [done(1), { ...done(1), status: 'cancelled' }],
-    'Two runs have started, and not both succeeded.',
+    'Two runs started, but at least one did not succeed.',
   ],
 ])('the note says how the two runs ended: %j', (runs, note) => {
   expect(twoRunsNoteOf(runs)).toBe(note);

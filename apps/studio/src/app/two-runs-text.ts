@@ -6,9 +6,9 @@ export const hasRestarted = (run: InvocationStatus | undefined): boolean =>
   (run?.attempts ?? 1) > 1;
 
 export function twoRunsNoteOf(runs: readonly (InvocationStatus | undefined)[]): string {
-  if (runs.some((run) => run?.status === 'suspended')) return 'Two runs have started, and wait.';
+  if (runs.some((run) => run?.status === 'suspended')) return 'Two runs started, and are waiting.';
   if (runs.some((run) => run?.status === 'failed' || run?.status === 'cancelled'))
-    return 'Two runs have started, and not both succeeded.';
+    return 'Two runs started, but at least one did not succeed.';
   if (
     runs.some((run) => run?.marks?.['lost-update'] === undefined || run.marks.incomplete === true)
   )

@@ -107,7 +107,7 @@ const unreachable = () =>
   failure('unreachable', 'No connection', 0, 'The server does not answer. Is it running?');
 
 const unexpected = (status: number, detail: string) =>
-  failure('unexpected-answer', 'The server answered something else', status, detail);
+  failure('unexpected-answer', 'The server sent an unexpected response', status, detail);
 
 export const parseJsonOrText = (text: string): unknown => {
   try {

@@ -3,7 +3,7 @@ import type { Problem } from '@stormglass/contract';
 
 const SIGN_IN = 'asks for a sign-in of its own.';
 const NO_SERVER = 'cannot reach the server. Is it running?';
-const OTHER = 'answered in its place. Check the address, and the settings of the proxy.';
+const OTHER = 'answered instead of the server. Check the address, and the settings of the proxy.';
 
 const raise = (nginx: string, apache: string): string =>
   `Raise ${nginx} (nginx) or ${apache} (Apache).`;
@@ -22,5 +22,10 @@ export function proxyProblem(status: number): Problem {
   const detail = `Status ${status}: a proxy in front of Stormglass ${CAUSES[status] ?? OTHER}`;
   return status >= 502 && status <= 504
     ? { type: 'unreachable', title: 'No connection', status: 0, detail }
-    : { type: 'unexpected-answer', title: 'The server answered something else', status, detail };
+    : {
+        type: 'unexpected-answer',
+        title: 'The server sent an unexpected response',
+        status,
+        detail,
+      };
 }

@@ -298,7 +298,7 @@ const unreadable = ({ kind, invocation = '' }: EntryText, worker: WorkerId): Run
   attempt: 0,
   worker,
   level: 'error',
-  text: `${worker} told an event of the kind ${kind} that cannot be read.`,
+  text: `${worker} reported an event of the kind ${kind} that cannot be read.`,
 });
 
 const emittedRead = cacheRead.partial({ because: true, held: true });

@@ -60,8 +60,8 @@ function read(changes: Partial<ReadInput>, fetches: ReadFetches = {}): ReadFacts
 test('a read of a version that is not durable does not say that the cache has it', () => {
   const early = { ...read({ local: a1 }), commitsAfter: ['i0'] };
   expect(explainRead(early)).toBe(
-    'Another run has just written it, and has passed it on. ' +
-      'It is not stored yet, so this run commits after that one.',
+    'Another run just wrote it, and passed it on. ' +
+      'It is not stored yet, so this run commits after the run that wrote it.',
   );
   expect(becauseOf(early)).toContain('It is not durable yet, so this commits after i0.');
 });
@@ -154,12 +154,12 @@ test('a copy that is too new for the cut names what it depends on, in a restart 
     { source: 'snapshot', verdict: 'served' },
   ]);
   expect(explainRead(facts)).toBe(
-    'The version in w1’s cache depends on a newer acl than this run has read. w1 has kept one that fits.',
+    'The version in w1’s cache depends on a newer acl than this run has read. w1 has kept a compatible version.',
   );
   const input: ReadInput = { ...cold, session, local, upstream: 'unreachable' };
   const upstreamAnswers = new Map([['w2', undefined]]);
   expect(restartCauseOf(input, decideRead(input), { upstreamAnswers })).toBe(
     'w1 holds k {b: 2}, which depends on a newer acl {a: 2} than was read, and w2 could not help, ' +
-      'so the run restarts and reads at least that.',
+      'so the run restarts and reads that version or a newer one.',
   );
 });

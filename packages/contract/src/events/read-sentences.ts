@@ -139,7 +139,7 @@ const firstRead = (read: ReadFacts): string =>
 const fitsCut = (read: ReadFacts): string =>
   `${coversText(read)}; it depends on nothing newer than what was read`;
 const lost = (read: ReadFacts): string =>
-  `${earlierReadText(read)}, but nobody has that version any more, so the run restarts`;
+  `${earlierReadText(read)}, but no cache or store has that version any more, so the run restarts`;
 const unmet = (read: ReadFacts): string =>
   `${noHelpText(read)}, and the store has nothing newer, so the run restarts`;
 const allowedAs = (reason: string) => (read: ReadFacts) => `${originText(read)}; ${reason}`;
@@ -150,7 +150,7 @@ function tooNew(read: ReadFacts): string {
       ? noHelpText(read)
       : `${earlierReadText(read)}, and something else that it has read ` +
         `depends on ${inSentence(read, read.required)}`;
-  return `${conflict}, so the run restarts and reads at least that`;
+  return `${conflict}, so the run restarts and reads that version or a newer one`;
 }
 
 const sentenceByRule: Readonly<Record<ReadRule, (read: ReadFacts) => string>> = {
@@ -212,7 +212,7 @@ const hasOwnShare = (read: ReadFacts): boolean =>
 export function becauseOf(read: ReadFacts): string {
   const sentences = [sentenceByRule[read.rule](read)];
   if (hasOwnShare(read)) {
-    sentences.push(`What this run wrote to ${read.key} itself is joined in`);
+    sentences.push(`What this run wrote to ${read.key} itself is merged in`);
   }
   if (read.commitsAfter !== undefined) {
     sentences.push(`It is not durable yet, so this commits after ${listText(read.commitsAfter)}`);
@@ -275,14 +275,13 @@ function plainReason(read: ReadFacts, show: ShowVersion): string {
   if (read.rule === 'session/own-write') {
     return 'This run wrote it itself, and its own writes come first.';
   }
-  if (read.commitsAfter !== undefined)
-    return 'Another run has just written it, and has passed it on.';
+  if (read.commitsAfter !== undefined) return 'Another run just wrote it, and passed it on.';
   const dependsOn = liveCopyOf(read)?.dependsOn;
   if (dependsOn !== undefined) {
     const newer = `a newer ${listText(Object.keys(dependsOn))} than this run has read`;
     return (
-      `The version in ${read.worker}’s cache depends on ${newer}. ` +
-      `${keeperOf(read)} has kept one that fits.`
+      `The version in ${read.worker}’s cache depends on ${newer}. ${keeperOf(read)} has kept ` +
+      'a compatible version.'
     );
   }
   if (isTakenFrom(read, 'upstream')) return plainFetch(read, sendersText(read), show);
@@ -296,9 +295,9 @@ export function explainRead(
   show: ShowVersion = (version) => versionText(version, comparedOf(read)),
 ): string {
   const sentences = [plainReason(read, show)];
-  if (hasOwnShare(read)) sentences.push('What this run wrote itself is joined in.');
+  if (hasOwnShare(read)) sentences.push('What this run wrote itself is merged in.');
   if (read.commitsAfter !== undefined) {
-    sentences.push('It is not stored yet, so this run commits after that one.');
+    sentences.push('It is not stored yet, so this run commits after the run that wrote it.');
   }
   return sentences.join(' ');
 }

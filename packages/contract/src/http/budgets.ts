@@ -28,7 +28,7 @@ const QUEUE = {
 
 const quota = (title: string, unit: Budget['unit'], remedy: string): Budget => ({
   ...{ title, unit, remedy },
-  atLimit: 'The space refuses more with space-full.',
+  atLimit: 'The space refuses further requests with space-full.',
   isOfSpace: true,
 });
 
@@ -57,20 +57,20 @@ export const BUDGETS = {
   bodies: {
     title: 'Large request bodies',
     unit: 'bytes',
-    atLimit: 'Further ones wait, and get 503 after two minutes.',
+    atLimit: 'Further requests wait, and get 503 after two minutes.',
     remedy: 'Add machines, or put large values into keys.',
   },
   watches: {
     title: 'Connections that watch keys',
     unit: 'count',
-    atLimit: 'Further ones get 503.',
+    atLimit: 'Further requests get 503.',
     remedy: 'Add machines.',
   },
   mail: {
     title: 'Messages that one worker has not read',
     unit: 'bytes',
     atLimit: 'A cloud.send to that worker fails after two seconds.',
-    remedy: 'Send less, or let the receiver compute in shorter stretches.',
+    remedy: 'Send less, or let the receiver compute in shorter steps.',
   },
   responses: {
     title: 'Recorded responses of one run',
@@ -93,7 +93,7 @@ export const BUDGETS = {
     keepsMsMin: 60 * MINUTE_MS,
   },
   'history-backlog': {
-    title: 'Runs on their way to the history',
+    title: 'Runs waiting to be written to the history',
     unit: 'bytes',
     atLimit: 'Further runs are not recorded.',
     remedy: 'Check the disk and the controller, or trace fewer runs.',
@@ -141,14 +141,14 @@ export const WORK = {
     // A minute later, times are skipped.
     late: {
       afterMs: 4 * MINUTE_MS,
-      remedy: 'See what holds up their last run, or make room in the queue.',
+      remedy: 'See what is delaying their last run, or make room in the queue.',
     },
   },
   notes: {
     title: 'Undelivered starts, signals and key changes',
     late: {
       afterMs: 15 * MINUTE_MS,
-      remedy: 'See what holds up the last run of their trigger, or make room in the queue.',
+      remedy: 'See what is delaying the last run of their trigger, or make room in the queue.',
     },
   },
 } as const satisfies Record<string, Work>;

@@ -133,7 +133,10 @@ const answerBody = z
     `expected 1 to ${choicesMax} different choices, each one line of up to ${choiceLengthMax} characters without spaces at its ends`,
   );
 
-const needsEach = (field: string) => ({ path: [field], error: 'expected only beside "each"' });
+const needsEach = (field: string) => ({
+  path: [field],
+  error: 'expected only together with "each"',
+});
 
 /** A single object with checks, because a union could not say which field is wrong. */
 const dagNodeBody = z

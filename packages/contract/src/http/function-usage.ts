@@ -8,9 +8,10 @@ const functionUsageRow = z.object({
   calls: z
     .number()
     .describe(
-      'Its calls that returned or failed, without repeats after a conflict and without retries.',
+      'The number of calls that returned or failed, not counting retries or repeats after a ' +
+        'conflict.',
     ),
-  attempts: z.number().describe('How often its code began, for any reason.'),
+  attempts: z.number().describe('How often its code started, for any reason.'),
   computingSeconds: z.number().describe('The time for which its own code ran.'),
   storageSeconds: z.number().describe('The time for which it waited for reads and writes of keys.'),
   outsideSeconds: z
@@ -25,7 +26,7 @@ export const functionUsage = z.object({
     .describe('When the counting began. In a cluster, each machine counts from its own start.'),
   functions: z
     .array(functionUsageRow)
-    .describe('The functions that have run, with the one that has computed longest first.'),
+    .describe('The functions that have run, sorted by compute time, longest first.'),
   silentMachines: z
     .array(z.string())
     .optional()

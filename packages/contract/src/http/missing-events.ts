@@ -4,8 +4,8 @@ export const missingEvents = {
   nothingRan: 'It ended before anything ran.',
   noneLeft: 'The server no longer has the events of this run.',
   firstGone: 'The server no longer has the first events of this run.',
-  onTheirWay: 'The last events are still on their way. Ask again in a moment.',
-  cutOff: 'The server ended before it had written the last events of this run.',
+  onTheirWay: 'The last events are still being written. Try again in a moment.',
+  cutOff: 'The server stopped before it had written the last events of this run.',
   leftOut:
-    'Some events were left out, because more happened at the same time than the server could write down.',
+    'Some events were left out, because they happened faster than the server could record them.',
 } as const;

@@ -16,4 +16,4 @@ export const onFailure = z
     (one) => (one.function === undefined) !== (one.dag === undefined),
     'expected either "function" or "dag"',
   )
-  .describe('Starts when a run has failed or was cancelled, and `when` holds of its `error`.');
+  .describe('Starts when a run has failed or was cancelled, and `when` is true for its `error`.');

@@ -18,7 +18,8 @@ export const outboundHostsBody = z.strictObject({
   harmless: hosts
     .optional()
     .describe(
-      'Those of `hosts` at which a request changes nothing that matters. If absent, they stay.',
+      'The entries of `hosts` where a request changes nothing that matters. If omitted, the ' +
+        'current list is kept.',
     ),
 });
 export const outboundHostList = z.object({

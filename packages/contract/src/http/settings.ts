@@ -38,12 +38,15 @@ export const edition = z
   .nullable()
   .transform((year) => year ?? undefined)
   .optional()
-  .describe('Chooses better defaults than those of earlier releases.');
+  .describe('Selects improved defaults in place of the defaults of earlier releases.');
 
 export const onMismatch = z
   .enum(mismatchRules)
   .optional()
-  .describe('Whether a keyed request leaves that does not fit an earlier attempt of its run.');
+  .describe(
+    'Whether a request with an idempotency key is sent when it does not match an earlier ' +
+      'attempt of its run.',
+  );
 
 /** A warning of saving. That of a declaration which can never take effect has an `id`. */
 export const declarationWarning = z.object({ id: z.string().optional(), detail: z.string() });
@@ -64,7 +67,8 @@ export const dagSettings = {
     .refine((nodes) => new Set(nodes).size === nodes.length, 'expected each node only once')
     .optional()
     .describe(
-      "The sinks of which the one that succeeds gives an endpoint's response. Any other result is data.",
+      "The sinks that can provide an endpoint's response. The one that succeeds provides it. " +
+        'Any other result is treated as data.',
     ),
 } satisfies ShapeOf<DagSettings>;
 
@@ -75,12 +79,16 @@ export const functionSettings = {
     .max(NEEDS_MAX)
     .optional()
     .describe('Labels that a machine must have to run it.'),
-  streamFetch: z.boolean().optional().describe('A fetched body of any type streams.'),
+  streamFetch: z
+    .boolean()
+    .optional()
+    .describe('Streams the body of a fetched response, whatever its content type.'),
   idempotencyKeys: z
     .enum(keyOrigins)
     .optional()
     .describe(
-      'Who makes its idempotency keys: equal requests under two of your own are two things.',
+      "Who generates the function's idempotency keys. Identical requests under two of your " +
+        'own keys count as separate operations.',
     ),
   keepWarm: z
     .number()
@@ -88,7 +96,7 @@ export const functionSettings = {
     .min(1)
     .max(KEPT_WARM_MAX)
     .optional()
-    .describe('For Python: each machine keeps so many instances loaded.'),
+    .describe('For Python: each machine keeps this many instances loaded.'),
   annotations: z
     .enum(annotationRules)
     .optional()
@@ -106,11 +114,15 @@ export const triggerSettings = {
       error: 'expected "*", or a list of ports such as ["list.cursor"]',
     })
     .optional()
-    .describe("The ports that the caller of a DAG's endpoint may fill although they have a value."),
+    .describe(
+      "The ports that the caller of a DAG's endpoint may fill even if they already have a value.",
+    ),
   publicAddress: z
     .boolean()
     .optional()
-    .describe('A function gets the address of `ENDPOINTS_URL`, or that which a proxy forwards.'),
+    .describe(
+      'A function sees the address in `ENDPOINTS_URL`, or the address that a proxy forwards.',
+    ),
   decodeCharset: z
     .boolean()
     .optional()

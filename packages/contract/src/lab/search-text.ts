@@ -55,9 +55,12 @@ export function verdictText({ status, step, error = '', blindSpots }: Verdict): 
 function foundText({ verdict: { step }, decidedStep, stair, setup }: FoundInterleaving): string {
   const { isExact = false, ways = 0 } = stair[decidedStep] ?? {};
   if (isExact && decidedStep === 0)
-    return `Decided ${setup === undefined ? 'before the first step' : 'by its setup'}: whatever comes, the rule breaks.`;
+    return (
+      `Decided ${setup === undefined ? 'before the first step' : 'by its setup'}: whatever ` +
+      'happens, the rule breaks.'
+    );
   const broken = `Broken in ${step} ${step === 1 ? 'step' : 'steps'}.`;
-  if (isExact) return `${broken} After step ${decidedStep} nothing could save it.`;
+  if (isExact) return `${broken} After step ${decidedStep} that was unavoidable.`;
   return `${broken} It broke in all ${ways} tries from ${decidedStep === 0 ? 'the start' : `step ${decidedStep}`}.`;
 }
 
@@ -73,7 +76,10 @@ export function searchText(result: SearchResult): string {
   if (unjudged > 0)
     return `Only ${tried - unjudged} of ${tried} orders could be judged. None of them broke it.`;
   if (!result.isConcurrent) return 'No verdict: nothing ran side by side.';
-  return `No order breaks the rule. ${tried === 1 ? 'They all come to the same.' : `All ${tried} were tried.`}`;
+  return (
+    'No order breaks the rule. ' +
+    (tried === 1 ? 'They are all equivalent.' : `All ${tried} were tried.`)
+  );
 }
 
 /** The short form for a list of levels. Only a complete search says that the rule holds. */
@@ -131,7 +137,7 @@ export function coverageCaveats({ coverage }: SearchResult) {
     })),
     ...missingCallees.map((name) => ({
       cause: 'missing-callee' as const,
-      text: `The code calls ${name}, but no function or DAG of that name is at hand.`,
+      text: `The code calls ${name}, but no function or DAG of that name is available.`,
     })),
   ];
   const failures = failedRuns.map(

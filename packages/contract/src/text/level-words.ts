@@ -16,4 +16,5 @@ export const levelWords = (level: ConsistencyLevel): string => words[level] ?? l
 
 /** The three ways to lose no update. */
 export const lostUpdateRemedy =
-  'To lose none, merge into a counter or set with cloud.merge, change the key with cloud.update, or run at Serializable.';
+  'To lose no writes, merge into a counter or set with cloud.merge, change the key with ' +
+  'cloud.update, or run at Serializable.';

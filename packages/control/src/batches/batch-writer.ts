@@ -182,7 +182,7 @@ export class BatchWriter {
   ): Promise<Failure | undefined> {
     const { space, client } = this.#deps.cluster;
     if (replaced > REPLACED_BYTES_MAX) {
-      const detail = 'A bundle may replace 64 MB of keys and functions. Send it in parts.';
+      const detail = 'A bundle may replace at most 64 MB of keys and functions. Send it in parts.';
       return { type: 'value-too-large', detail };
     }
     if (space === MAIN_SPACE) return undefined;

@@ -106,8 +106,9 @@ export function checkTakeOver(
     type: 'names-taken',
     names: taken.map(({ name }) => name),
     detail:
-      `The deploy would replace ${listed.join(', ')}${more} with other content. ${which} project is exclusive, so ` +
-      'nothing has changed. Rename yours, or deploy with --take-over ("takeOver" in a bundle).',
+      `The deploy would replace ${listed.join(', ')}${more} with different content. ${which} ` +
+      'project is exclusive, so nothing has changed. Rename yours, or deploy with ' +
+      '--take-over ("takeOver" in a bundle).',
   };
 }
 
@@ -255,7 +256,9 @@ export async function historyOfDeploy(
 
 const nothingBefore = (project = ''): Failure => ({
   type: 'version-not-found',
-  detail: `The server remembers no deploy${project && ` of the project ${project}`} before the last one, so nothing has changed.`,
+  detail:
+    `The server has no record of a deploy${project && ` of the project ${project}`} before ` +
+    'the last one, so nothing has changed.',
 });
 
 /**

@@ -112,8 +112,8 @@ function namesTaken(names: readonly string[]): Failure {
   const more = names.length - NAMES_SHOWN_MAX;
   const listed = names.slice(0, NAMES_SHOWN_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
   const detail =
-    `The server has ${listed} with other content, so nothing was imported. ` +
-    'Set "onConflict" to keep, replace or copy.';
+    `The server has ${listed} with different content, so nothing was imported. Set ` +
+    '"onConflict" to keep, replace or copy.';
   return { type: 'names-taken', detail, names };
 }
 
@@ -532,7 +532,7 @@ export class ImportPlan {
       warnings: unlessEmpty([
         ...this.#lostCalls().map(({ caller, kind, name, call }) => ({
           function: caller,
-          detail: `It calls the ${NOUNS[kind]} ${name} with ${call}, and that is deleted.`,
+          detail: `It calls the ${NOUNS[kind]} ${name} with ${call}, which is being deleted.`,
         })),
         ...this.#functionWarnings(),
       ]),

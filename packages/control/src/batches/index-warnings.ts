@@ -35,7 +35,8 @@ export async function warningsOfIndex(
   const never = ineffectiveOfIndex(index);
   if (stored !== undefined) {
     const detail =
-      'An earlier release has built this index, and takes the brackets in its fields for part of a name. To have them read as a path, delete the index and declare it again.';
+      'An earlier release built this index, so the brackets in its fields are treated as ' +
+      'part of a name. To have them read as a path, delete the index and declare it again.';
     return hasBrackets(stored) && stored.readsBrackets !== true ? [...never, { detail }] : never;
   }
   const values = await sampleUnder(cluster, index.prefix);
@@ -45,7 +46,9 @@ export async function warningsOfIndex(
     .filter((field) => findPathError(field) === undefined)
     .filter((field) => values.every((value) => fieldOf(value, field) === null))
     .map((field) => ({
-      detail: `${keys} under ${JSON.stringify(index.prefix)} has a value at ${field}. Without one, rows come in the order of their keys.`,
+      detail:
+        `${keys} under ${JSON.stringify(index.prefix)} has a value at ${field}. Without that ` +
+        'value, rows come in the order of their keys.',
     }));
   return [...never, ...missing];
 }

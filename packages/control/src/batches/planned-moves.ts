@@ -28,6 +28,8 @@ export function planMoves(
     .find((path) => dags.every((dag) => nodeAt({ dag, dagOf }, path) === undefined));
   if (unknown === undefined)
     return succeed({ dags: dags.map(({ name }) => name), renamed: Object.entries(renamed) });
-  const detail = `No DAG of this deploy has the node ${shown(unknown)}, to which a node is renamed. Nothing was deployed.`;
+  const detail =
+    `No DAG of this deploy has the node ${shown(unknown)}, which is the target of a rename. ` +
+    'Nothing was deployed.';
   return fail({ type: 'unknown-node', node: unknown, detail });
 }

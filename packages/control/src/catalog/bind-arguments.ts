@@ -71,8 +71,8 @@ function bindNode(node: PlannedNode, input: unknown): Result<ReadonlyMap<string,
     }
     if (fromEdges.has(parameter)) {
       const detail =
-        `${parameter} of ${id} already comes over an edge. ` +
-        'Leave the argument out, or remove the edge.';
+        `${parameter} of ${id} already gets its value from an edge. Leave the argument out, ` +
+        'or remove the edge.';
       return fail({ type: 'parameter-bound-twice', detail, node: id, parameter });
     }
     const argument = toArgument(value, id, parameter);

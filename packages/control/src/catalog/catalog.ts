@@ -85,7 +85,8 @@ const FORMER_NAMES_UNKNOWN: Failure = {
 };
 
 const PYTHON_ONLY_IN_MAIN =
-  'Python functions run only in the space main, because no isolate surrounds them. Use main, or JavaScript.';
+  'Python functions run only in the space main, because they do not run in an isolate. Use ' +
+  'main, or JavaScript.';
 
 export const NOUNS = { dag: 'DAG', function: 'function' } as const;
 
@@ -98,8 +99,8 @@ export const notFound = (kind: DefinitionKind, name: string): Failure => ({
 export const invalidName = (name: string): Failure => ({
   type: 'invalid-name',
   detail:
-    'A name starts with a letter or _ and has at most 64 letters, digits, _ and -; ' +
-    `this one is ${JSON.stringify(name.slice(0, 200))}.`,
+    'A name must start with a letter or _ and have at most 64 letters, digits, _ and -; got ' +
+    `${JSON.stringify(name.slice(0, 200))}.`,
 });
 
 export const emptyDag: Failure = {

@@ -335,6 +335,8 @@ export class Definitions<T extends Definition> {
 /** Throws if a step of a rename failed. The rename was validated before it began. */
 export function mustSucceed(result: Result<unknown>): void {
   if (result.ok) return;
-  const detail = `The rename has begun, and the next start finishes it. ${result.failure.detail}`;
+  const detail =
+    'The rename has begun, and the server will finish it when it next starts. ' +
+    result.failure.detail;
   throw new StoreRefusal({ ...result.failure, detail });
 }

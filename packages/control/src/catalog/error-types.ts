@@ -37,7 +37,8 @@ function findingsOf(what: string, text: string | undefined): string[] {
       const meant = nearestName(type, problemSlugs, distance);
       const advice =
         meant === undefined
-          ? "An error that a function throws has the type 'function-failed', and its own error.name and error.code."
+          ? "An error that a function throws has the type 'function-failed', and keeps its " +
+            'own error.name and error.code.'
           : `Did you mean '${meant}'?`;
       return `${what} compares error.type with ${JSON.stringify(type)}, which no error has. ${advice}`;
     });

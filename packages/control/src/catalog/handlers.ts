@@ -40,6 +40,8 @@ export function handlerInUse(
 ): Failure | undefined {
   const user = staying.find(({ onFailure }) => onFailure?.[kind] === name);
   if (user === undefined) return undefined;
-  const detail = `${name} is the "onFailure" of ${kindOf(user)}s/${user.name}, so it stays. Change or delete that first.`;
+  const detail =
+    `${name} is the "onFailure" of ${kindOf(user)}s/${user.name}, so it cannot be deleted. ` +
+    'Change or delete that first.';
   return { type: `${kind}-in-use`, detail, [kindOf(user)]: user.name, [kind]: name };
 }

@@ -16,7 +16,8 @@ export function warningsOfNode(outer: Settings, node: DagNode, inner: Settings =
   const callee = `${node.dag === undefined ? 'the function' : 'the DAG'} ${calleeOf(node)}`;
   return [
     (inner.limits?.length ?? 0) > 0 &&
-      `The limits of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or begin that work with cloud.start.`,
+      `The limits of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or ` +
+        'start that work with cloud.start.',
     hasOtherHandler(inner, outer) &&
       `The onFailure handler of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG a handler.`,
   ].filter((detail) => detail !== false);
@@ -30,7 +31,8 @@ export const warningsOfCall = (
   callee?.limits === undefined || callee.limits.length === 0
     ? []
     : [
-        `The limits of ${callee.name} do not apply when ${caller} calls it with cloud.invoke. Begin that work with cloud.start.`,
+        `The limits of ${callee.name} do not apply when ${caller} calls it with ` +
+          'cloud.invoke. Start that work with cloud.start.',
       ];
 
 const USERS_NAMED_MAX = 10;
@@ -62,8 +64,8 @@ export function warningsOfWatching(
     users.slice(0, USERS_NAMED_MAX).join(', ') +
     (users.length > USERS_NAMED_MAX ? ' and more' : '');
   const detail =
-    `The trigger takes only ${name}'s own runs, and not those of ${named}, in which ${name} is a node or a callee. ` +
-    'Watch those too, or all runs with "failure": {}.';
+    `The trigger watches only ${name}'s own runs, not the runs of ${named}, in which ${name} ` +
+    'is a node or a callee. Watch those too, or all runs with "failure": {}.';
   return [{ detail }];
 }
 

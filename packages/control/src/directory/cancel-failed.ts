@@ -42,7 +42,8 @@ const firstFailure = z.object({ detail: z.string(), hasCommitted: z.literal(true
 const NOT_KEPT: Failure = {
   type: 'result-not-kept',
   detail:
-    'The history lacks the arguments, the results or the requests that its "onFailure" would get.',
+    'The history lacks the arguments, the results or the requests that its "onFailure" ' +
+    'handler would receive.',
 };
 
 function cancellationOf({ output }: RunRecord): Failure {

@@ -83,10 +83,16 @@ function incompatibilityOfGone({ run, now, renamed, pathOf }: Move): string | un
   for (const [earlier, { status }] of all) {
     const [node, path] = [nodePathOf(earlier), pathOf(earlier)];
     if (status === 'waiting' && (path === undefined || !isWaitPath(now.dag, path, now.dagOf)))
-      return `Its wait "${earlier}" is gone. If it has another path now, name that in "renamed".`;
+      return (
+        `Its wait "${earlier}" no longer exists. If it has another path now, name that in ` +
+        '"renamed".'
+      );
     const isThere = path !== undefined && nodeAt(now, nodePathOf(path)) !== undefined;
     if (!isThere && !isNulled(renamed, node) && !isState(earlier))
-      return `Its node "${node}" has run, and is gone. Name its new path in "renamed", or null if none takes its place.`;
+      return (
+        `Its node "${node}" already ran, but no longer exists. Name its new path in ` +
+        '"renamed", or null if no node replaces it.'
+      );
   }
   return undefined;
 }
@@ -112,10 +118,13 @@ function keptAfter({
     const sent = sentPathOf(earlier);
     const isWait = sent === earlier ? isWaitPath : isRoundlessPath;
     if (path === undefined || !isWait(now.dag, sentPathOf(path), now.dagOf))
-      return `It has a value for the wait "${sent}", which is gone. Name its new path in "renamed", or null.`;
+      return (
+        `It has a value for the wait "${sent}", which no longer exists. Name its new path in ` +
+        '"renamed", or null.'
+      );
     const { answer } = waitAnswersOf(target.definitions.dags, sentPathOf(path)).wait ?? {};
     if (checkDeclaredAnswer(answer, resume.value) ?? (answer !== undefined && sent !== earlier))
-      return `It has a value for the wait "${sent}", which the new "answer" does not take.`;
+      return `It has a value for the wait "${sent}", which the new "answer" does not accept.`;
     kept.set(path, resume);
   }
   return kept;
@@ -171,13 +180,13 @@ function incompatibilityOfOutcomes(
       if (outcome.status === 'failed') {
         const taken = takenEdges(edges, outcome);
         if (!taken.ok || taken.value.size === 0)
-          return `${call} has failed, and no edge catches that any more.`;
+          return `${call} failed, and no edge catches that failure any more.`;
       }
       if (!unsaved.has(call)) continue;
       if (reader !== undefined)
         return `${prefix}${reader.to} needs the result of ${call}, which was not saved.`;
       if (sinks.includes(node.id))
-        return `The result of ${call} is now one of its DAG, and was not saved.`;
+        return `The result of ${call} is now a result of its DAG, but was not saved.`;
       if (isHandled && (prefix === '' || node.shield === true))
         return `The handler of "onFailure" needs the result of ${call}, which was not saved.`;
     }

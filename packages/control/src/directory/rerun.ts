@@ -303,11 +303,14 @@ function retried({ given, status, related, hasCommitted }: PastRun): Result<Give
   }
   if (hasCommitted === true) {
     const detail =
-      'The run has called cloud.commit(), so a retry would repeat what it has committed. Start a new run.';
+      'The run called cloud.commit(), so a retry would repeat what it has committed. Start a ' +
+      'new run.';
     return fail({ type: 'retry-does-not-fit', detail });
   }
   if (related?.handledBy !== undefined) {
-    const detail = `Its "onFailure" has started as the run ${related.handledBy}, which undoes its work. Start a new run.`;
+    const detail =
+      `Its "onFailure" handler already started as the run ${related.handledBy}, which undoes ` +
+      'its work. Start a new run.';
     return fail({ type: 'already-handled', detail });
   }
   if (given === undefined)

@@ -45,17 +45,19 @@ export const NO_CONTROLLER: Failure = {
 
 const FAMILY_ENDED: Failure = {
   type: 'already-handled',
-  detail: 'It was cancelled after it had failed, which has ended its family. Start a new run.',
+  detail: 'It was cancelled after it failed, so it cannot be retried any more. Start a new run.',
 };
 
 const supersededBy = (run: InvocationId): Failure => ({
   type: 'already-handled',
-  detail: `The run ${run} had the same idempotency key, and has done this run's work. No retry was started.`,
+  detail:
+    `The run ${run} had the same idempotency key, and already did this run's work. No retry ` +
+    'was started.',
 });
 
 const COMMITTED_ANYWAY: Failure = {
   type: 'already-handled',
-  detail: 'It has committed, although its caller got a failure. A retry would repeat its work.',
+  detail: 'It committed, although its caller got a failure. A retry would repeat its work.',
 };
 
 const deliveryInProgress = (run: InvocationId): Failure => ({

@@ -110,14 +110,15 @@ function incompatibilityOfPassed(
 ) {
   const earlier = nodeAt(change.before, earlierPathOf(change, path) ?? '');
   if (earlier === undefined)
-    return `The run has passed the place of the new node ${path}, and would skip it.`;
+    return `The run is already past the new node ${path}, and would skip it.`;
   if (kindOf(earlier) !== kindOf(node))
     return `${path} has become another kind of node, and the run has already reached it.`;
   const edge = newEdgeInto(change, dag, path, stage);
   if (edge === undefined) return undefined;
   const from = pathIn(parentOf(path), edge.from);
   return earlierPathOf(change, from) === undefined
-    ? `The new node ${from} lies before ${path}, which the run has reached, so it would be skipped.`
+    ? `The new node ${from} comes before ${path}, which the run has reached, so it would be ` +
+        'skipped.'
     : `The edge from ${from} to ${path} is new or changed, and the run has already reached ${path}.`;
 }
 
@@ -155,7 +156,8 @@ function incompatibilityOfUnfinished(earlier: DagNode, node: DagNode, path: stri
     canonicalJson([each, Object.hasOwn(args, each) ? args[each] : null]);
   if (earlier.eachKey !== node.eachKey)
     return `The "eachKey" of the unfinished list ${path} has changed.`;
-  if (listOf(earlier) !== listOf(node)) return `The unfinished list ${path} would get other items.`;
+  if (listOf(earlier) !== listOf(node))
+    return `The unfinished list ${path} would get different items.`;
   if (earlier.repeat?.into !== node.repeat?.into)
     return `The "into" of the unfinished loop ${path} has changed.`;
   // With a lower concurrency, a segment would end before reaching the later items, and lose their progress.
@@ -198,7 +200,7 @@ export function passageThrough(change: DagChange, given: GivenOutcomes): Passage
     const incompatibility =
       incompatibilityOfPassed(change, dag, node, path, stage) ??
       (undecided &&
-        `${undecided.from} has not run, and now lies before ${path}, which the run has reached.`) ??
+        `${undecided.from} has not run, and now comes before ${path}, which the run has reached.`) ??
       (stage === 'open' && earlier
         ? incompatibilityOfUnfinished(earlier, node, path, open.length)
         : undefined) ??

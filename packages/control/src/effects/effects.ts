@@ -17,12 +17,12 @@ import { type Family, jsonOrNothing, type TracedRun } from './traced-run.ts';
 import { writesOf } from './writes.ts';
 
 const LISTED_MAX = 200;
-const FORGOTTEN = 'The history lacks a run of its family.';
+const FORGOTTEN = 'The history is missing the original run or one of its retries.';
 const DRY_RUN_FORGOTTEN =
   'The history lacks a dry run that was told to send a request with its keys.';
 
 const IN_DOUBT =
-  'It failed while a part of the cluster was out of reach, so a commit may still have taken effect.';
+  'It failed while a part of the cluster was unreachable, so a commit may still have taken effect.';
 
 const failure = z.object({ type: z.string(), node: z.string().optional() });
 

@@ -91,7 +91,7 @@ export function whyRequestsUnknown(traced: TracedRun): string | undefined {
   )
     return 'Its trace leaves out some calls or requests.';
   if (traced.wasCutOff && traced.silentFunctions.size < traced.program.functions.length)
-    return 'A server ended while it ran, so a request may have gone out that its trace lacks.';
+    return 'A server stopped during the run, so a request may have been sent that is not in its trace.';
   const isNewest = newestAttemptsOf(traced);
   const interrupted = interruptedCallsOf(traced);
   const stopped = interrupted.find(isNewest);

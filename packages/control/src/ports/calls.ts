@@ -82,7 +82,7 @@ export class Calls {
     const { name } = topic;
     assert(!this.#handlers.has(name), `Two handlers for ${name}`);
     const cutOff = () =>
-      Promise.reject(new PeerUnreachable(`Nobody there handles ${name} any more`));
+      Promise.reject(new PeerUnreachable(`There is no longer a handler for ${name}`));
     const handle: typeof handler = (request, from) => {
       const answer = handler(request, from);
       return signal && answer instanceof Promise ? unlessAborted(signal, answer, cutOff) : answer;

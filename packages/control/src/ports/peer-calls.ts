@@ -69,7 +69,7 @@ export class PeerCalls {
     route: FrameRoute,
   ): Promise<void> {
     const handler = this.#handlers.get(topic);
-    let reason = `Nobody there handles ${topic}`;
+    let reason = `There is no handler for ${topic}`;
     try {
       if (handler !== undefined) {
         const result: unknown = await handler(body, from);

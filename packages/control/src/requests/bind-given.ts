@@ -66,8 +66,8 @@ export interface BoundGiven {
 }
 
 const AGAINST_CANCELLATION =
-  'The run that this one retries was cancelled, and failed before the cancellation took effect. ' +
-  'This retry continues with its work all the same.';
+  'The run that this one retries was cancelled, and failed before the cancellation took ' +
+  'effect. This retry continues its work anyway.';
 
 /** A retry of a family whose newest run has not failed. It starts nothing. */
 interface RedundantRetry {
@@ -79,7 +79,9 @@ const entriesOf = (value: unknown): [string, unknown][] =>
 
 const TOO_LARGE: Failure = {
   type: 'value-too-large',
-  detail: `The results that a run is given may take ${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} MB as JSON.`,
+  detail:
+    `The results given to a run are limited to ${FLOW_LIMITS.checkpointLengthMax / 2 ** 20} ` +
+    'MB of JSON.',
 };
 
 /**
@@ -129,7 +131,7 @@ async function findPast(
       detail: `No invocation ${shown(id)} is known here.`,
     });
   if (past.kind !== kind) {
-    const detail = `"rerun" takes a run of a ${NOUNS[kind]}, and ${id} has run a ${NOUNS[past.kind]}.`;
+    const detail = `"rerun" takes a run of a ${NOUNS[kind]}, but ${id} ran a ${NOUNS[past.kind]}.`;
     return fail({ type: 'invalid-request', detail });
   }
   const byNode = past.function === undefined ? past : asRunOfDag(past, past.function.name);
@@ -190,7 +192,7 @@ function argumentsOf(
     const own = merged.get(node) ?? new Map<string, unknown>();
     for (const [parameter, value] of entriesOf(values).filter(([name]) => !own.has(name))) {
       if (mayHaveStandIns && value === '[not kept]') {
-        const detail = `The history has not kept ${parameter} of ${node}. Add it to "arguments".`;
+        const detail = `The history did not keep ${parameter} of ${node}. Add it to "arguments".`;
         return fail({ type: 'result-not-kept', node, parameter, detail });
       }
       own.set(parameter, isReference(value) ? value : JSON.stringify(value));
@@ -301,8 +303,9 @@ async function bindRetryOfFunction(
   if (ran === undefined || (ran.id !== idOf(definition) && ran.name !== name)) {
     const detail =
       ran === undefined
-        ? `Only an accepted run of a function can be retried, and the caller of this one has had its answer. Invoke ${name} again.`
-        : `${invocation} has run the function ${ran.name}, and not ${name}.`;
+        ? 'Only an accepted run of a function can be retried, but this run answered its ' +
+          `caller directly. Invoke ${name} again.`
+        : `${invocation} ran the function ${ran.name}, not ${name}.`;
     return fail({ type: 'invalid-request', detail });
   }
   const rerun = {

@@ -27,13 +27,13 @@ import { ANSWER_LOST, failedAnswer } from './invocation-record.ts';
 const CHECKPOINT_LOST: Failure = {
   type: 'internal',
   detail:
-    'It has reached a wait, but its checkpoint was lost with the controller. Check what it wrote.',
+    'It reached a wait, but its checkpoint was lost with the controller. Check what it wrote.',
 };
 
 /** A fault of the platform, after which the controller chooses the run's versions again. */
 const NOT_STARTED: Failure = {
   type: 'unavailable',
-  detail: 'A deploy came while the run was on its way to a machine.',
+  detail: 'A deploy happened while the run was being sent to a machine.',
 };
 
 interface Run {

@@ -81,7 +81,7 @@ export const isStale = (
 /** The refusal of such a retry. */
 export const CHANGED_MEANWHILE: Failure = {
   type: 'unavailable',
-  detail: 'A deploy has changed what the retry would run. Try again.',
+  detail: 'A deploy changed what the retry would run. Try again.',
 };
 
 /** An answer on its way to a caller, with the keys of `cloud.watch`. */

@@ -168,7 +168,7 @@ export class Concerns {
     if (leftValues === undefined) return;
     const { node, count } = leftValues;
     const textOf = (values: string, at: string): string =>
-      `The run has ended with ${values} for ${at} that no round has taken.`;
+      `The run ended with ${values} for ${at} that no round consumed.`;
     const message = textOf(count === 1 ? 'a value' : `${count} values`, node);
     const cause = textOf('values', groupNodeOf(node));
     void this.#note(id, [{ type: 'missed-resume', node, message, cause }], undefined, true);

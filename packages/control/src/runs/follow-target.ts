@@ -92,8 +92,8 @@ async function versionsThatSent(
 const REPEATS_WORK: Failure = {
   type: 'retry-does-not-fit',
   detail:
-    'A deploy has replaced a node that had committed or sent a request, and the version with that node ' +
-    'is not kept. Look at what the run has done before you retry it.',
+    'A deploy replaced a node that had committed or sent a request, and the version with ' +
+    'that node is no longer stored. Look at what the run has done before you retry it.',
 };
 
 /**

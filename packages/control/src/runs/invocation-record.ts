@@ -68,7 +68,7 @@ export type Arrival = Pick<
 
 export const BUG: Failure = {
   type: 'internal',
-  detail: 'The server made a mistake with this invocation; its log says which. Please report it.',
+  detail: "An internal error occurred in this invocation; see the server's log. Please report it.",
 };
 
 /** The answer of an invocation that failed before any attempt. */
@@ -91,7 +91,7 @@ export const failedAnswer = (
  */
 export const ANSWER_LOST: Failure = {
   type: 'internal',
-  detail: 'It has ended, but its answer was lost with the controller. Check what it wrote.',
+  detail: 'It ended, but its answer was lost with the controller. Check what it wrote.',
   mayHaveSucceeded: true,
 };
 

@@ -109,20 +109,21 @@ const FOR_LACK_OF_ROOM = new Set<Failure['type']>([
 ]);
 const QUEUE_FULL: Failure = {
   type: 'overloaded',
-  detail: 'As many accepted invocations wait for their turn as there is room for. Try again later.',
+  detail: 'The queue of accepted invocations is full. Try again later.',
 };
 const NOT_LEADING: Failure = {
   type: 'unavailable',
   detail:
-    'Only the controller takes a run that waits. Try again; send a draft with "Prefer: respond-async".',
+    'Only the controller can accept a run that waits. Try again; send a draft with "Prefer: ' +
+    'respond-async".',
 };
 const NOT_COUNTING: Failure = {
   type: 'unavailable',
-  detail: 'Only the controller takes a run that has limits. Try again.',
+  detail: 'Only the controller can accept a run that has limits. Try again.',
 };
 const IN_PROGRESS: Failure = {
   type: 'unavailable',
-  detail: 'An equal request is in flight. Try again.',
+  detail: 'An identical request is in flight. Try again.',
 };
 
 const isKeptBack = (run: Run | undefined): boolean =>

@@ -37,4 +37,5 @@ export const limitKeysOf = (
 
 /** The message for a run without a value at a limit's `key`, used in its log and in refusals. */
 export const missingKeyText = (key: string): string =>
-  `The arguments have no value at ${key}, the key of a limit, so this run shares one count with all others that have none.`;
+  `The arguments have no value at ${key}, which is the key of a limit, so this run is ` +
+  'counted together with all other runs that lack that value.';

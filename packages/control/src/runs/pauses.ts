@@ -45,5 +45,7 @@ export const hasLostTooOften = ({ retry }: Segment): boolean =>
 
 export const givenUp = (last: Failure): Failure => ({
   ...last,
-  detail: `It was given up after ${PAUSED_MS_MAX / DAY_MS} days of faults. The last one: ${last.detail}`,
+  detail:
+    `It was abandoned after ${PAUSED_MS_MAX / DAY_MS} days of faults. The last fault: ` +
+    last.detail,
 });

@@ -35,7 +35,9 @@ const argumentFailure = (
   type,
   node,
   parameter,
-  detail: `${what}. It has changed since the run was accepted, and the version of then is not kept.`,
+  detail:
+    `${what}. It has changed since the run was accepted, and the earlier version is no ` +
+    'longer stored.',
 });
 
 function nodesOf(definition: Definition, find: Lookup): Result<readonly PlannedNode[]> {

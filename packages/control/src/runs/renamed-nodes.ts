@@ -133,7 +133,9 @@ function checkMoves(moves: NodeMoves, before: NodeTree, now: NodeTree): Failure 
       return { type: 'unknown-node', node: to, detail };
     }
     if (taken.has(to))
-      return invalid(`"renamed" leads two nodes to ${to}, which can keep the keys of only one.`);
+      return invalid(
+        `"renamed" maps two nodes to ${to}, which can keep the keys of only one of them.`,
+      );
     taken.add(to);
     if (
       (isInLoop(before, from) || isInLoop(now, to)) &&
@@ -262,8 +264,10 @@ export function fitRetry(
     const earlier = movedPath(path, back);
     const heir = kind === 'dag' ? parentOf(again[0]) || again[0] : again[0];
     const detail =
-      `${earlier} has committed or sent a request, and is gone. The new node ${again[0]} would call ${again[1]} again, with new keys. ` +
-      `Add "renamed": ${JSON.stringify({ [earlier]: heir })} to ${holder}, or ${JSON.stringify({ [earlier]: null })} if that call is meant.`;
+      `${earlier} committed or sent a request, but no longer exists. The new node ` +
+      `${again[0]} would call ${again[1]} again, with new keys. Add "renamed": ` +
+      `${JSON.stringify({ [earlier]: heir })} to ${holder}, or ` +
+      `${JSON.stringify({ [earlier]: null })} if that call is intended.`;
     return fail({ type: 'retry-does-not-fit', node: earlier, detail });
   }
   const keyNames = [...keyNamesAfter(new Map(family.keyNames), moves, gone)];

@@ -160,7 +160,7 @@ export class RunLimits {
     const waitMs = mayBeHeld ? 0 : Math.max(...all.map((one) => one.waitMs));
     const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1_000));
     const reason = mayBeHeld
-      ? `, and ${heldMax.toLocaleString('en')} runs wait for it already`
+      ? `, and ${heldMax.toLocaleString('en')} runs are already waiting for it`
       : '';
     const limit = describeLimit(blocking.limit);
     const { key: path } = blocking.limit;

@@ -58,8 +58,8 @@ export function withRunName<T extends Request>(catalog: Catalog, request: T): T 
   const name = nameAt(path, target, request.arguments);
   if (name !== undefined) return { ...request, name };
   const warning =
-    `This run has no name, since "runName" finds none at ${path}. ` +
-    `A name is a string of up to ${RUN_NAME_LENGTH_MAX} characters, or a number.`;
+    `This run has no name, because "runName" found no valid name at ${path}. A name is a ` +
+    `string of up to ${RUN_NAME_LENGTH_MAX} characters, or a number.`;
   return { ...request, warnings: [...warnings, warning] };
 }
 

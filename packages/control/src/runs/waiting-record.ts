@@ -125,8 +125,8 @@ export function lostSecretIn(texts: readonly string[]): Failure | undefined {
   const name = texts.map((text) => SEAL.exec(text)?.[1]).find((one) => one !== undefined);
   if (name === undefined) return undefined;
   const detail =
-    `The run has kept a value of the secret ${name}, which was changed or deleted during its wait. ` +
-    'Read a secret behind the wait, instead of passing it on.';
+    `The run kept a value of the secret ${name}, which was changed or deleted during its ` +
+    'wait. Read a secret after the wait, instead of passing it on.';
   return { type: 'secret-not-found', detail };
 }
 

@@ -85,7 +85,7 @@ export interface LateResume extends Failure {
 const withRule = (refusal: Failure, early: EarlyRule): LateResume => ({ ...refusal, early });
 
 const ENDED_BY: Readonly<Record<WaitEnd['by'], string>> = {
-  request: 'a request has resumed it',
+  request: 'a request resumed it',
   link: 'it was resumed through its link',
   timeout: 'it has timed out',
   cancellation: 'its run was cancelled',

@@ -51,12 +51,14 @@ interface Dependencies {
   readonly clock: ScalingClock;
 }
 
-const LAGGING = 'These calls come faster than the server can take them. Try again in a moment.';
+const LAGGING = 'These calls arrive faster than the server can take them. Try again in a moment.';
 
 const refusalOf = (target: Target, of: string, { rate }: Objective): Failure => ({
   ...target,
   type: 'overloaded',
-  detail: `The objective of ${of === CLUSTER ? 'the cluster' : of} is missed, so calls above its rate of ${rate} a second are refused. Try again in a moment.`,
+  detail:
+    `The objective of ${of === CLUSTER ? 'the cluster' : of} is not being met, so calls ` +
+    `above its rate of ${rate} a second are refused. Try again in a moment.`,
 });
 
 export class MachineScaling {

@@ -63,7 +63,7 @@ function floorOf(call: CallTimes, { isCrowded, saveMs = 0 }: ObjectiveContext) {
       : `its functions compute for ${share(computingUs)}, \`${heaviest}\` longest`;
   const stores =
     saveUs * 2 > storingUs
-      ? `the engine takes ${figure(saveUs)} ms for a save`
+      ? `the database takes ${figure(saveUs)} ms for a save`
       : `storing its writes takes ${share(storingUs)}`;
   const parts = [
     { us: computingUs, cause: computes },

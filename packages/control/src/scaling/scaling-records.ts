@@ -22,7 +22,9 @@ const sumOf = (misses: Misses): number => misses.reduce((sum, { missedMs }) => s
 
 const crossed = ({ machinesMin, machinesMax }: ScalingSettings): Failure => ({
   type: 'invalid-request',
-  detail: `\`machinesMin\` would be ${machinesMin}, and so above \`machinesMax\`, ${machinesMax}. Send both.`,
+  detail:
+    `\`machinesMin\` would be ${machinesMin}, which is above \`machinesMax\`, ` +
+    `${machinesMax}. Send both.`,
 });
 
 export class ScalingRecords {

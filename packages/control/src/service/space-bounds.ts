@@ -36,8 +36,8 @@ const DETAILS = {
   secrets: `Your space is full: ${SPACE_BOUNDS.secrets} secrets. Delete some.`,
   'api-keys': `Your space is full: ${SPACE_BOUNDS.apiKeys} API keys. Delete some.`,
   body:
-    `A request in a space may have ${SPACE_BOUNDS.bodyBytes / KB} KB. ` +
-    'PUT large values into keys, and pass {"$ref": key}.',
+    `A request in a space may have at most ${SPACE_BOUNDS.bodyBytes / KB} KB. PUT large ` +
+    'values into keys, and pass {"$ref": key}.',
 };
 
 export const boundReached = (limit: keyof typeof DETAILS): Failure => ({

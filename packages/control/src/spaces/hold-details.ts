@@ -50,7 +50,7 @@ function warningOf({ catalog, holds }: Parts, held: Definition): string | undefi
   if (names.length === 0) return undefined;
   const more = names.length > NAMED_MAX ? ` and ${names.length - NAMED_MAX} more` : '';
   return (
-    `A hold stops neither a node nor cloud.invoke, so ${held.name} still runs in ` +
+    `A hold does not stop DAG nodes or cloud.invoke calls, so ${held.name} still runs in ` +
     `${names.slice(0, NAMED_MAX).join(', ')}${more}. Put those on hold too.`
   );
 }

@@ -86,7 +86,9 @@ export class SpaceDirectory<Space extends SpaceLife<unknown>> {
   /** Creates a shared space under a name that is free. */
   async create(name: string, fields: Partial<SpaceRecord>): Promise<Space> {
     if (this.all().filter(({ record }) => record.kind === 'shared').length >= SHARED_SPACES_MAX) {
-      const detail = `This server has ${SHARED_SPACES_MAX.toLocaleString('en')} shared spaces. Delete some.`;
+      const detail =
+        `This server has ${SHARED_SPACES_MAX.toLocaleString('en')} shared spaces, which is ` +
+        'the limit. Delete some.';
       throw new StoreRefusal({ type: 'space-full', limit: 'spaces', detail });
     }
     // Set the holder now. Requests can find the space before it is stored, and its creator must have access

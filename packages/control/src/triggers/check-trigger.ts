@@ -122,9 +122,9 @@ export function checkTrigger(
   if (!NAME_PATTERN.test(body.name)) return fail(invalidName(body.name));
   const name = dag ?? body.function;
   if (name === undefined || (dag !== undefined && body.function !== undefined))
-    return fail(invalid('A trigger has either "function" or "dag"'));
+    return fail(invalid('A trigger needs either "function" or "dag"'));
   if ([http, schedule, key, body.failure].filter((kind) => kind !== undefined).length !== 1)
-    return fail(invalid('A trigger has either "http" or "schedule" or "key" or "failure"'));
+    return fail(invalid('A trigger needs either "http" or "schedule" or "key" or "failure"'));
   if (key?.prefix.isWellFormed() === false)
     return fail(unexpected('key/prefix', 'text without a lone surrogate', key.prefix));
   const { dag: watchedDag, function: watched } = body.failure ?? {};
@@ -139,7 +139,9 @@ export function checkTrigger(
     (isStreamedDag ? checkStream(body.name, dag, targets.dag) : undefined);
   if (failure !== undefined) return fail(failure);
   if (JSON.stringify(args).length > ARGUMENTS_LENGTH_MAX)
-    return fail(invalid('The arguments of a trigger may have 256 KB; pass {"$ref": key} for more'));
+    return fail(
+      invalid('The arguments of a trigger may have at most 256 KB; pass {"$ref": key} for more'),
+    );
   const kind = dag === undefined ? 'function' : 'dag';
   const checked = (kind === 'dag' ? checkDag : checkFunction)(name, args, targets);
   return checked.ok ? succeed({ kind, name: checked.value }) : checked;

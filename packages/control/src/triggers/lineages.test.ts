@@ -41,7 +41,7 @@ test('runs that multiply are slowed, and then stopped, and a condition names the
   expect(counts).toMatchObject({ ran: 2_001, slowed: 1_000, lastMs: 10_000 + 999 * 5 });
   expect(conditions).toEqual([
     expect.stringMatching(/resize.* slowed/u),
-    expect.stringMatching(/resize.* ones fail/u),
+    expect.stringMatching(/resize.* runs fail/u),
   ]);
   while (timers.length > 0) await Promise.resolve(timers.pop()());
   expect(conditions).toEqual([expect.any(String), expect.any(String), undefined]);

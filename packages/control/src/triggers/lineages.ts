@@ -24,8 +24,8 @@ const ADVICE = 'Write outside the watched prefix, or start with an "at" a second
 const TOO_DEEP: Failure = {
   type: 'trigger-loop',
   detail:
-    `Runs have started each other ${START_LIMITS.depthMax} deep, through cloud.start or key triggers, so this ` +
-    `one does not run. ${ADVICE}`,
+    'A chain of runs started through cloud.start or key triggers has reached a depth of ' +
+    `${START_LIMITS.depthMax}, so this run does not start. ${ADVICE}`,
 };
 
 export interface LoopSettings {
@@ -111,16 +111,20 @@ export class Lineages {
     this.#repeats.set(cause, { count, lastMs });
     if (!isSlowed && count <= repeatsMax) return {};
     const passed = isSlowed ? promptRepeatsMax : repeatsMax;
-    const finding = `Runs of ${name} lead to further runs of it, and one cause has led to ${passed} such runs.`;
+    const finding =
+      `Runs of ${name} keep starting more runs of it: a single cause has led to ${passed} ` +
+      'such runs.';
     const outcome = isSlowed
-      ? `The further ones are slowed, and beyond ${repeatsMax} they fail with trigger-loop.`
-      : 'The further ones fail with trigger-loop.';
+      ? `Further runs are slowed, and beyond ${repeatsMax} they fail with trigger-loop.`
+      : 'Further runs fail with trigger-loop.';
     this.#hindered += 1;
     if (this.#hindered === 1 || count === passed + 1)
       this.#settings.onLoop(`${finding} ${outcome} ${ADVICE}`);
     if (this.#hindered === 1) void this.#endWhenQuiet(scope);
     if (isSlowed) return { notBeforeMs: lastMs };
-    const detail = `${finding} So this one does not run. ${ADVICE} For a job of this size, raise REPEATS_MAX.`;
+    const detail =
+      `${finding} This run therefore does not start. ${ADVICE} For a job of this size, raise ` +
+      'REPEATS_MAX.';
     return { failure: { type: 'trigger-loop', detail } };
   }
 

@@ -462,7 +462,9 @@ export class NoteRuns {
       note: { by, ...(takesTurns(note) && { change: turnNameOf(note) }) },
     };
     if (note.isTooLarge === true) {
-      const detail = `The values of ${key} before and after its change have more than 16 MB together. Split the value, or use a trigger without "on".`;
+      const detail =
+        `The values of ${key} before and after its change are larger than 16 MB in total. ` +
+        'Split the value, or use a trigger without "on".';
       return { origin, bound: fail({ type: 'value-too-large', detail }) };
     }
     const change = takesTurns(note)

@@ -71,7 +71,7 @@ const WAIT_NAME_LENGTH_MAX = 200;
 
 const STARTS_UNKNOWN: Failure = {
   type: 'unavailable',
-  detail: 'Starts and resumes that functions have sent are still on their way. Try again.',
+  detail: 'Starts and resumes sent by functions are still being delivered. Try again.',
 };
 
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000);

@@ -180,7 +180,9 @@ function warningsOfPorts({ ports, target }: OpenPorts, { open, http }: Body): De
       .map((port) =>
         ineffective(
           'ambiguous-port',
-          `The port ${nameOfPort(port)} is closed, so each request fails: one node of that sub-DAG needs ${port.name}, and the same value would replace that of another.`,
+          `The port ${nameOfPort(port)} is closed, so each request fails: one node of that ` +
+            `sub-DAG needs ${port.name}, but the same value would override the value of ` +
+            'another node.',
         ),
       ),
     ...ports.flatMap(({ node, planned, name, fixed }) =>

@@ -367,7 +367,7 @@ export class Triggers {
       const holder = route && holders.get(route);
       if (holder !== undefined) {
         const detail =
-          `The trigger ${holder} has ${body.http?.method} ${body.http?.path} already. ` +
+          `The trigger ${holder} already uses ${body.http?.method} ${body.http?.path}. ` +
           'Choose another method or path, or delete that trigger.';
         return { type: 'route-taken', detail, trigger: body.name };
       }

@@ -58,7 +58,10 @@ export const cloudMembers = {
   query: {
     type: "(query: { index?: string, prefix?: string, where?: Record<string, Value>, order?: 'asc' | 'desc', limit?: number, cursor?: string }): Promise<{ rows: { key: string, value: Value, expiresAt?: string }[], cursor?: string }>",
     description:
-      'Keys and their values in the order of an index, or of their names under a prefix. where has values for the leading fields, and gt, gte, lt or lte for the next. Each row is a read. A page has 100 rows, or limit, at most 1,000, and a cursor if more follow.',
+      'Keys and their values in the order of an index, or of their names under a prefix. The ' +
+      'where option gives values for the leading fields, and gt, gte, lt or lte for the next ' +
+      'field. Each row counts as a read. A page has 100 rows, or limit, at most 1,000, and a ' +
+      'cursor if more follow.',
     example:
       "await cloud.query({ prefix: 'log:', where: { $key: { gt: 'log:2026' } }, order: 'desc' })",
     request: { hasEffect: false, isMail: false, step: 'query', verb: 'queries keys' },
@@ -66,14 +69,18 @@ export const cloudMembers = {
   count: {
     type: '(query: { index?: string, prefix?: string, where?: Record<string, Value>, limit?: number }): Promise<number>',
     description:
-      'The number of rows that a query would have, with this session’s own writes. It walks what it counts, and stops at limit.',
+      'Counts the rows that a query would return, including this session’s own writes. It ' +
+      'scans every row that it counts, and stops at limit.',
     example: "await cloud.count({ prefix: 'seat:' })",
     request: { hasEffect: false, isMail: false, step: 'count', verb: 'counts keys' },
   },
   put: {
     type: '(key: string, value: Value, options?: { ttlMs?: number }): Promise<void>',
     description:
-      'Writes. Visible to this session immediately, to others when the invocation commits. At the causal levels it replaces what this session has read of the key, else what its cache holds; what others wrote at the same time is kept beside it. With ttlMs this version is deleted after so many milliseconds.',
+      'Writes a value. This session sees it immediately, and others see it when the ' +
+      'invocation commits. At the causal levels it replaces the version that this session ' +
+      'read, or else the cached version; concurrent writes are kept beside it. With ttlMs, ' +
+      'this version is deleted after that many milliseconds.',
     example: "await cloud.put('user:ann', { city: 'Oslo' })",
     request: { hasEffect: false, isMail: false, step: 'put', verb: 'writes' },
   },
@@ -86,19 +93,22 @@ export const cloudMembers = {
   putIfAbsent: {
     type: '(key: string, value: Value, options?: { ttlMs?: number }): Promise<boolean>',
     description:
-      'Puts the value unless the key has one. Of all callers exactly one gets true, at any level.',
+      'Writes the value only if the key has no value. Exactly one of the callers gets true, ' +
+      'at any level.',
     example: "await cloud.putIfAbsent('name:ann', { id: 7 })",
   },
   expiresAt: {
     type: '(key: string): Promise<string | undefined>',
     description:
-      'When the value that get returns expires, in ISO 8601; undefined if it does not, or is absent. It is a read of the key.',
+      'The expiry time of the key’s value, in ISO 8601; undefined if it never expires or is ' +
+      'absent. This counts as a read of the key.',
     example: "await cloud.expiresAt('session:ann')",
   },
   merge: {
     type: '(key: string, lattice: Lattice): Promise<void>',
     description:
-      'Joins a lattice value into a key without reading it first. Make one with cloud.lattice.',
+      'Joins a lattice value into a key without reading it first. Create the value with ' +
+      'cloud.lattice.',
     example: "await cloud.merge('following:ann', cloud.lattice.set(['ben']))",
     request: { hasEffect: false, isMail: false, step: 'merge', verb: 'merges into' },
   },
@@ -117,13 +127,15 @@ export const cloudMembers = {
   commit: {
     type: '(): Promise<void>',
     description:
-      'Validates and commits all that the run has done so far, and frees its locks. After that the run never runs again. Only for a function that is called alone, or the only sink of a DAG.',
+      'Validates and commits everything the run has done so far, and releases its locks. ' +
+      'After that the run never restarts. Only for a function that is called alone, or the ' +
+      'only sink of a DAG.',
     example: 'await cloud.commit()',
     request: { hasEffect: true, isMail: false, step: 'commit', verb: 'commits' },
   },
   lattice: {
     type: ': { counter, set, map, max }',
-    description: 'Makers of values that join by themselves.',
+    description: 'Constructors for lattice values, which merge without conflicts.',
     example: "await cloud.merge('likes', cloud.lattice.counter(1))",
   },
   invoke: {
@@ -136,21 +148,27 @@ export const cloudMembers = {
   start: {
     type: '(name: string, values?: Record<string, Value | undefined>, options?: { at?: string }): Promise<string>',
     description:
-      'Starts the function of this name, or else the DAG, as a run of its own, and gives its id. The run starts once, and only if this call’s writes commit; with at, a time in ISO 8601, not before then.',
+      'Starts the function of this name, or else the DAG, as a separate run, and returns its ' +
+      'id. The run starts once, and only if this call’s writes commit. Set at to an ISO 8601 ' +
+      'time to delay the start.',
     example: 'await cloud.start(name, { reminder: true }, { at })',
     request: { hasEffect: false, isMail: false, step: 'start', verb: 'starts' },
   },
   resume: {
     type: '(id: string | { dag: string; name: string | number }, node: string, value?: Value): Promise<void>',
     description:
-      'Ends a wait of the run with this id or name, once, and only if this call’s writes commit. A value that comes before its wait is kept. No such run, or too late, is a warning in this run’s log.',
+      'Resumes a wait of the run with this id or name. This happens once, and only if this ' +
+      'call’s writes commit. A value that arrives before the wait begins is kept. If the run ' +
+      'does not exist or it is too late, this run logs a warning.',
     example: "await cloud.resume({ dag: 'orders', name: 1042 }, 'paid', { ok: true })",
     request: { hasEffect: false, isMail: false, step: 'resume', verb: 'resumes a run' },
   },
   cancel: {
     type: '(id: string | { dag: string; name: string | number }, options?: { failed?: boolean }): Promise<void>',
     description:
-      'Cancels the run with this id, or all with this name, only if this call’s writes commit. With `failed`, also one that has failed, so that its onFailure starts. No such run, or too late, is a warning in this run’s log.',
+      'Cancels the run with this id, or all runs with this name, only if this call’s writes ' +
+      'commit. With `failed`, it also cancels a failed run, so that its onFailure handler ' +
+      'starts. If the run does not exist or it is too late, this run logs a warning.',
     example: 'await cloud.cancel(reminder)',
     request: { hasEffect: false, isMail: false, step: 'cancel', verb: 'cancels a run' },
   },
@@ -176,7 +194,8 @@ export const cloudMembers = {
   invocation: {
     type: ': { id: string, node: string, attempt: number, retry: number, startedAt: string, key: string }',
     description:
-      'The run and the node of this call. key is an idempotency key for other services: each node, item and round has its own, and keeps it in every attempt and retry.',
+      'The run and the node of this call. key is an idempotency key for other services: each ' +
+      'node, item and round has its own, which stays the same in every attempt and retry.',
     example: 'const { id, attempt } = cloud.invocation',
   },
   send: {
@@ -193,14 +212,16 @@ export const cloudMembers = {
   },
   sleep: {
     type: '(ms: number): Promise<void>',
-    description: 'Waits, within the time that the function may take.',
+    description: 'Pauses the function. The pause counts towards its timeout.',
     example: 'await cloud.sleep(100)',
     request: { hasEffect: false, isMail: false, step: 'sleep', verb: 'sleeps' },
   },
   signal: {
     type: ': AbortSignal',
     description:
-      'Aborts when the caller of an endpoint with stream hangs up, or the run is cancelled. Pass it to fetch. Uncaught, the abort cancels a run that has sent no chunk; any other run commits.',
+      'Aborts when the caller of an endpoint with stream hangs up, or the run is cancelled. ' +
+      'Pass it to fetch. If the abort is not caught, a run that has not sent a chunk yet is ' +
+      'cancelled, and any other run commits.',
     example: 'cloud.signal.aborted',
   },
   secret: {
@@ -231,7 +252,7 @@ export const latticeMembers = {
   },
   set: {
     type: '(items: Value[]): Lattice',
-    description: 'Adds items to a set; concurrent additions are united.',
+    description: 'Adds items to a set; concurrent additions are all kept.',
     example: "await cloud.merge('tags', cloud.lattice.set(['wind', 'rain']))",
   },
   map: {

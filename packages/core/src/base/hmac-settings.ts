@@ -25,7 +25,7 @@ function choose<Choice>(choices: readonly Choice[], given: unknown): Choice | un
 }
 
 const usageOf = (name: keyof Choices): string =>
-  `cloud.hmac: ${name} is one of ${CHOICES[name].join(', ')}.`;
+  `cloud.hmac: ${name} must be one of ${CHOICES[name].join(', ')}.`;
 
 /**
  * Returns the settings, or an error message.
@@ -42,7 +42,10 @@ export function hmacSettings(
     typeof options !== 'object' ||
     given.keys().some((candidate) => !Object.hasOwn(CHOICES, candidate))
   )
-    return 'cloud.hmac: the options are an object with algorithm, keyEncoding and encoding, and nothing else.';
+    return (
+      'cloud.hmac: the options must be an object with algorithm, keyEncoding and encoding, ' +
+      'and nothing else.'
+    );
   const algorithm = choose(CHOICES.algorithm, given.get('algorithm'));
   const keyEncoding = choose(CHOICES.keyEncoding, given.get('keyEncoding'));
   const encoding = choose(CHOICES.encoding, given.get('encoding'));
@@ -77,6 +80,6 @@ export function hmacData(
   });
   return unplain === undefined
     ? { data }
-    : `The data has the placeholder of the secret ${unplain}, whose value may have to be escaped there. ` +
-        `Let functions read it: stormglass secret set ${unplain} --readable.`;
+    : `The data contains the placeholder of the secret ${unplain}, whose value may have to ` +
+        `be escaped there. Let functions read it: stormglass secret set ${unplain} --readable.`;
 }

@@ -31,11 +31,11 @@ export function versionConflict(
   if (ifMatch !== undefined && !matches(ifMatch, etag)) {
     return conflict(
       etag === undefined
-        ? 'does not exist, or no longer. Nothing was changed; create it with If-None-Match: *.'
+        ? 'does not exist. Nothing was changed; create it with If-None-Match: *.'
         : 'has changed since you read it. Nothing was changed; compare with "current" and send its etag.',
     );
   }
   return ifNoneMatch !== undefined && matches(ifNoneMatch, etag)
-    ? conflict('exists already. Nothing was changed; "current" has what is there.')
+    ? conflict('already exists. Nothing was changed; "current" shows what is stored.')
     : undefined;
 }

@@ -50,7 +50,8 @@ export const pythonCloudMembers = {
     name: 'put',
     type: '(key: str, value: Any, *, ttl_ms: float | None = None) -> None',
     description:
-      'Writes. Visible to this session immediately, to others when the invocation commits. With ttl_ms this version is deleted after so many milliseconds.',
+      'Writes a value. This session sees it immediately, and others see it when the ' +
+      'invocation commits. With ttl_ms, this version is deleted after that many milliseconds.',
     example: 'cloud.put("user:ann", {"city": "Oslo"})',
   },
   update: {
@@ -69,7 +70,8 @@ export const pythonCloudMembers = {
     name: 'expires_at',
     type: '(key: str) -> str | None',
     description:
-      'When the value that get returns expires, in ISO 8601; None if it does not, or is absent. It is a read of the key.',
+      'The expiry time of the key’s value, in ISO 8601; None if it never expires or is ' +
+      'absent. This counts as a read of the key.',
     example: 'cloud.expires_at("session:ann")',
   },
   merge: {

@@ -35,7 +35,7 @@ const DETAILS = {
   calls: '100 nested calls in a run. Use a shorter list, or fewer rounds.',
   suspended: '20 suspended runs. Resume or cancel some.',
   watches: '20 connections that watch keys. Close some.',
-  runs: 'one run at a time, and too many wait already. Try again in a moment.',
+  runs: 'one run at a time, and too many are already waiting. Try again in a moment.',
 } as const;
 
 export const spaceFull = (limit: keyof typeof DETAILS): Failure => ({

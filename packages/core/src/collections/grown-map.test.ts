@@ -80,9 +80,9 @@ const range = (length: number): readonly number[] => Array.from({ length }, (_, 
 test('growing a map does not change the original, and no map gets smaller', () => {
   const first = new GrownMap(new Map([['a', 1]]));
   const second = new GrownMap(first).set('b', 2);
-  expect(() => first.set('c', 3)).toThrow('does not change');
-  expect(() => second.delete()).toThrow('only grows');
-  expect(() => second.clear()).toThrow('only grows');
+  expect(() => first.set('c', 3)).toThrow('cannot change');
+  expect(() => second.delete()).toThrow('only grow');
+  expect(() => second.clear()).toThrow('only grow');
   expect([[...first], [...second]]).toEqual([
     [['a', 1]],
     [

@@ -70,7 +70,7 @@ export class GrownMap<K, V> extends Map<K, V> {
   /** Throws once a newer view shares this map's store. */
   override set(key: K, value: V): this {
     const { cells, newest, below, changes } = this.#store;
-    assert(newest === this.#number, 'A map that another one has grown from does not change');
+    assert(newest === this.#number, 'A map cannot change after another map has grown from it');
     const cell = cells.get(key);
     if (cell?.since === newest) {
       cell.value = value;
@@ -84,11 +84,11 @@ export class GrownMap<K, V> extends Map<K, V> {
   }
 
   override delete(): never {
-    throw new Error('A map that shares its entries only grows');
+    throw new Error('A map that shares its entries can only grow');
   }
 
   override clear(): never {
-    throw new Error('A map that shares its entries only grows');
+    throw new Error('A map that shares its entries can only grow');
   }
 
   override *entries(): Generator<[K, V], undefined> {

@@ -65,7 +65,7 @@ class LayeredMap<V> extends Map<string, V> {
   }
 
   override set(): never {
-    throw new Error('A layered map does not change');
+    throw new Error('A layered map cannot be changed');
   }
 
   override delete(): never {

@@ -41,7 +41,7 @@ test.each([
 
 test.each([
   ['', 0, 'ends too early'],
-  ['total > 1', 0, 'Say result.total'],
+  ['total > 1', 0, 'Write result.total'],
   ['result.a = 1', 9, '`==`'],
   ['result.a + 1', 9, 'cannot hold `+`'],
   ["result == 'a", 10, 'no closing quote'],
@@ -113,12 +113,12 @@ test('a string literal means the same as in JavaScript, in each of its spellings
 });
 
 test.each([
-  [String.raw`result == 'C:\users'`, 13, 'no valid escape'],
-  [String.raw`result['\x4']`, 8, 'no valid escape'],
-  [String.raw`'\01'`, 1, 'no valid escape'],
-  [String.raw`'\u{110000}'`, 1, 'no valid escape'],
-  ['error && error.status == 429', 9, 'No error has `status`'],
-  ['error.message.text', 0, 'No error has `message.text`'],
+  [String.raw`result == 'C:\users'`, 13, 'not a valid escape'],
+  [String.raw`result['\x4']`, 8, 'not a valid escape'],
+  [String.raw`'\01'`, 1, 'not a valid escape'],
+  [String.raw`'\u{110000}'`, 1, 'not a valid escape'],
+  ['error && error.status == 429', 9, 'Errors have no `status`'],
+  ['error.message.text', 0, 'Errors have no `message.text`'],
 ])('%s still runs, but has a warning', (text, at, reason) => {
   expect(warningOf(text)).toEqual({ at, reason: expect.stringContaining(reason) });
 });

@@ -75,7 +75,7 @@ function tokensOf(text: string): readonly Token[] {
 }
 
 function strayText([character]: string): string {
-  if (character === '=') return 'A condition compares with `==`';
+  if (character === '=') return 'Use `==` to compare values in a condition';
   if (character === "'" || character === '"') return 'This text has no closing quote';
   return `A condition cannot hold \`${character}\``;
 }
@@ -205,7 +205,7 @@ class Parser {
       index,
     } of inside.matchAll(ESCAPE)) {
       if (other !== undefined && /[\dux]/u.test(other)) {
-        const reason = `\`${whole}\` begins no valid escape. Write \`\\\\\` for a backslash`;
+        const reason = `\`${whole}\` is not a valid escape sequence. Write \`\\\\\` for a backslash`;
         this.#warning ??= { reason, at: at + 1 + index };
       }
       const meant =
@@ -222,8 +222,8 @@ class Parser {
     const root = first.source;
     if (root !== 'result' && root !== 'error') {
       if (root === 'timeout')
-        this.#refuse('`timeout` stands alone, as the whole condition of an edge', first);
-      this.#refuse(`\`${root}\` is not known here. Say result.${root}`, first);
+        this.#refuse('`timeout` must be used alone, as the whole condition of an edge', first);
+      this.#refuse(`\`${root}\` is not known here. Write result.${root}`, first);
     }
     if ((this.#root ?? root) !== root) {
       this.#refuse(
@@ -243,7 +243,9 @@ class Parser {
       ? /^(?:length|\d*)$/u.test(below.join())
       : member === 'hasCommitted' && below.length === 0;
     if (root === 'error' && !isKnown) {
-      const reason = `No error has \`${path.slice(1).join('.')}\`. It has the texts ${ERROR_TEXTS.join(', ')}, and hasCommitted`;
+      const reason =
+        `Errors have no \`${path.slice(1).join('.')}\`. They have the strings ` +
+        `${ERROR_TEXTS.join(', ')}, and hasCommitted`;
       this.#warning ??= { reason, at: first.at };
     }
     return { kind: 'path', names: path };
@@ -279,7 +281,11 @@ const parsed = new Map<string, ParsedCondition>();
 export function parseCondition(text: string): ParsedCondition {
   const { conditionLengthMax: lengthMax } = FLOW_LIMITS;
   if (text.length > lengthMax) {
-    return { ok: false, reason: `A condition has at most ${lengthMax} characters`, at: lengthMax };
+    return {
+      ok: false,
+      reason: `A condition can have at most ${lengthMax} characters`,
+      at: lengthMax,
+    };
   }
   const known = parsed.get(text);
   if (known !== undefined) return known;

@@ -191,6 +191,6 @@ test('[DAG1] each problem is one sentence that says what to do', () => {
   expect(all.map(describeDagProblem)).toEqual([
     'The edges form a cycle, a → b → a; remove one of them, or carry the value over in a key.',
     'a waits for its own result; remove the edge from a to itself.',
-    'Edge 0 leads to a, which has no parameter p; lead it into one that it has.',
+    'Edge 0 leads to a, which has no parameter p; connect it to one of its parameters.',
   ]);
 });

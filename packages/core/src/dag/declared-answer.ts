@@ -72,7 +72,7 @@ export function answerResultOf(
 export const unanswered = (node: string): Failure => ({
   type: 'timeout',
   node,
-  detail: `Nobody has answered ${node} in time, and it has no edge for its timeout.`,
+  detail: `Nobody answered ${node} in time, and it has no timeout edge.`,
 });
 
 /** Describes the wait result that a condition is checked against. */
@@ -101,7 +101,7 @@ function pathError(members: readonly string[], subject: AnswerSubject, isTested:
   const [name, ...below] = members;
   if (name === undefined)
     return isTested
-      ? `The result of this wait is always an object. Say result.${field}`
+      ? `The result of this wait is always an object. Write result.${field}`
       : undefined;
   if (name.startsWith('.')) return 'The result is a list, with an answer for each item';
   const fields = subject.isTimedOut ? ['question'] : [field, 'note', 'question'];

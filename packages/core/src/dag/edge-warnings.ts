@@ -100,8 +100,10 @@ function outvotingWarning(possible: PossibleRuns, node: NodeId): NodeWarning | u
   ].join(' ');
   return {
     node,
-    detail: `${finding} Set "required": true on each edge that ${node} always needs, or "required": false if this is meant.`,
-    plain: `${finding} Make each edge required that ${node} always needs.`,
+    detail:
+      `${finding} Set "required": true on each edge that ${node} always needs, or ` +
+      '"required": false if this is intended.',
+    plain: `${finding} Mark every edge that ${node} always needs as required.`,
   };
 }
 
@@ -109,7 +111,9 @@ function neverWarning(possible: PossibleRuns, node: NodeId): NodeWarning | undef
   const required = possible.edgesInto(node).filter((edge) => edge.required === true);
   if (required.length === 0 || possible.runs(node) !== NEVER) return undefined;
   if (required.some((edge) => possible.taken(edge) === NEVER)) return undefined;
-  const finding = `${node} can never run: no run takes ${listText(required.map(edgeText))} and all else that it needs.`;
+  const finding =
+    `${node} can never run: no run takes ${listText(required.map(edgeText))} together with ` +
+    'everything else that it needs.';
   return {
     node,
     detail: `${finding} Remove "required" from edges that are alternatives.`,

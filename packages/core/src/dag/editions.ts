@@ -113,7 +113,7 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: [],
     texts: [
-      'The caller fills only the ports that have no value otherwise.',
+      'The caller can fill only the ports that have no other value.',
       'The caller can fill every port that no edge fills.',
     ],
     otherwise: '"open": "*"',
@@ -124,8 +124,8 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: true,
     texts: [
-      "A function's address is that of ENDPOINTS_URL, or else of X-Forwarded-Host.",
-      "A function's address is that of the header Host, and localhost on a schedule.",
+      "A function's address comes from ENDPOINTS_URL, or else from X-Forwarded-Host.",
+      "A function's address comes from the Host header, and is localhost for scheduled runs.",
     ],
     otherwise: '"publicAddress": false',
   },
@@ -136,7 +136,7 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     value: true,
     texts: [
       'A text body is read in the charset that it states.',
-      'A text body is read as UTF-8, and is bytes otherwise.',
+      'A text body is read as UTF-8, or as bytes if it is not valid UTF-8.',
     ],
     otherwise: '"decodeCharset": false',
   },
@@ -157,7 +157,7 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     value: 'convert',
     texts: [
       'Every argument gets the type of its annotation.',
-      'Annotations convert only numbers and truth values, and only in the runs of an endpoint.',
+      'Annotations convert only numbers and booleans, and only in the runs of an endpoint.',
     ],
     otherwise: '"annotations": "endpoints"',
   },
@@ -167,8 +167,10 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: 'fail',
     texts: [
-      "A Decimal that would lose digits, two keys that are one in JSON, and a hash of a secret's placeholder raise an error.",
-      "A Decimal that loses digits, two keys that are one in JSON, and a hash of a secret's placeholder only log a warning.",
+      'A Decimal that would lose digits, two keys that collide in JSON, and a hash of a ' +
+        "secret's placeholder raise an error.",
+      "A Decimal that loses digits, two keys that collide in JSON, and a hash of a secret's " +
+        'placeholder only log a warning.',
     ],
   },
   gitRules: {
@@ -187,8 +189,8 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: 'stop',
     texts: [
-      'A request that does not fit an earlier attempt of its run does not leave.',
-      'A request that does not fit an earlier attempt of its run leaves, and the run is marked.',
+      'A request that does not match an earlier attempt of its run is not sent.',
+      'A request that does not match an earlier attempt of its run is sent, and the run is marked.',
     ],
     otherwise: '"onMismatch": "send"',
   },
@@ -198,8 +200,8 @@ const editionTable: { readonly [Name in keyof EditionSettings]: Row<EditionSetti
     since: 2027,
     value: 'cancel',
     texts: [
-      'A run that fails while a shield holds back its cancellation is cancelled.',
-      'A run that fails while a shield holds back its cancellation stays failed.',
+      'If a run fails while a shield delays its cancellation, it ends as cancelled.',
+      'If a run fails while a shield delays its cancellation, it stays failed.',
     ],
   },
   toldOfSucceeded: {

@@ -114,7 +114,9 @@ export function evaluate(
   };
   const value = valueOf(expression);
   if (mismatch === undefined) return succeed(value);
-  const detail = `The condition \`${source}\` compares ${mismatch}. Give both one type, for example with Number() in the function.`;
+  const detail =
+    `The condition \`${source}\` compares ${mismatch}. Convert both to the same type, for ` +
+    'example with Number() in the function.';
   return fail({ type: 'invalid-condition', detail });
 }
 

@@ -25,7 +25,7 @@ interface Row {
 export const ineffectiveDeclarations = {
   'unreadable-path': {
     remedy:
-      'Write it as in items[0].sku. A member with an odd name goes into quotes, as in ["-at"].',
+      'Write it as in items[0].sku. Put a name with special characters in quotes, as in ["-at"].',
     refusedFrom: 2027,
   },
   'pattern-as-prefix': {
@@ -94,7 +94,10 @@ const PATTERN = /\.?\*|\{\w+(?:=\*+)?\}|^\^|[$%?]$/u;
 export function warningsOfPrefix(prefix: string, effect: string): DeclarationWarning[] {
   if (!PATTERN.test(prefix)) return [];
   const plain = prefix.replace(/^\^/u, '').split(PATTERN)[0];
-  const finding = `The prefix ${JSON.stringify(prefix)} is not a pattern: only keys that begin with these very characters ${effect}, and not all that begin with ${JSON.stringify(plain)}.`;
+  const finding =
+    `The prefix ${JSON.stringify(prefix)} is not a pattern: only keys that begin with ` +
+    `exactly these characters ${effect}, and not all that begin with ` +
+    `${JSON.stringify(plain)}.`;
   return [ineffective('pattern-as-prefix', finding)];
 }
 

@@ -55,7 +55,8 @@ export function checkItemNames(
     }
     const wrong =
       name === undefined
-        ? `item ${index} has no number there, and no string of 1 to ${NAME_LENGTH_MAX} characters`
+        ? `item ${index} has neither a number nor a string of 1 to ${NAME_LENGTH_MAX} ` +
+          'characters there'
         : `the items ${first} and ${index} both have ${JSON.stringify(name.slice(0, 40))} there`;
     return {
       type: 'invalid-request',
@@ -102,8 +103,9 @@ export function changesOfList(
     fail({ type: 'retry-does-not-fit', node: path, detail });
   if (eachKey !== before.eachKey)
     return failIncompatible(
-      `${path} has sent its keys with ${eachKeyText(before.eachKey)}, and now has ${eachKeyText(eachKey)}. ` +
-        'Its items would be sent again with other keys. Put that back, and retry.',
+      `${path} sent its idempotency keys with ${eachKeyText(before.eachKey)}, and now has ` +
+        `${eachKeyText(eachKey)}. Its items would be sent again with different keys. Restore ` +
+        'the earlier setting, and retry.',
     );
   if (eachKey !== undefined) return succeed([]);
   const [old, now] = [listOf(before.digests), listOf(digests())];
@@ -114,9 +116,10 @@ export function changesOfList(
     if (to === undefined && from === undefined) continue;
     const move = to === undefined ? `${from} to ${at}` : `${at} to ${to}`;
     return failIncompatible(
-      `An item of ${path} has moved from position ${move}, after the key of position ${at} was sent. ` +
-        'Keys follow positions, so one item would get the key of another. Retry with the items in their former places, ' +
-        'and give the node an "eachKey" for new runs.',
+      `An item of ${path} moved from position ${move}, after the idempotency key for ` +
+        `position ${at} was sent. Keys follow positions, so one item would get the key of ` +
+        'another. Retry with the items in their original positions, and give the node an ' +
+        '"eachKey" for new runs.',
     );
   }
   return succeed(changed.filter((at) => at < now.length));
@@ -162,7 +165,8 @@ export function checkMoves(
       : begun.every((at) => at >= now.length || old[at] === now[at]);
   if (fits) return undefined;
   const detail =
-    `Items of ${path} have passed a checkpoint, which knows them by their positions, and the list now has others there. ` +
-    'Retry with those items in their former places. New items may follow them.';
+    `Items of ${path} passed a checkpoint, which identifies them by position, but the list ` +
+    'now has different items in those positions. Retry with those items in their original ' +
+    'positions. New items may follow them.';
   return { type: 'retry-does-not-fit', node: path, detail };
 }

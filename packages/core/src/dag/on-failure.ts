@@ -43,7 +43,7 @@ export function withHandlerName(
 function checkWhenCondition(when: string): Failure | undefined {
   const parsed = parseCondition(when);
   if (parsed.ok && parsed.condition.about === 'error') return undefined;
-  const { reason, at } = parsed.ok ? { reason: 'It has to be about `error`', at: 0 } : parsed;
+  const { reason, at } = parsed.ok ? { reason: 'It must test `error`', at: 0 } : parsed;
   const detail = `"when" of "onFailure" is invalid at position ${at}. ${reason}.`;
   return { type: 'invalid-condition', detail, at };
 }
@@ -54,7 +54,8 @@ export function warningOfWhen({ when = '' }: OnFailure = {}): string | undefined
   const warning = parsed.ok && 'warning' in parsed.condition ? parsed.condition.warning : undefined;
   return (
     warning &&
-    `The condition of the onFailure handler is doubtful at position ${warning.at}. ${warning.reason}.`
+    `The condition of the onFailure handler may be wrong at position ${warning.at}. ` +
+      `${warning.reason}.`
   );
 }
 
@@ -93,7 +94,7 @@ export const cancellationAfter = ({
   hasCommitted,
 }: Pick<Failure, 'detail' | 'hasCommitted'>): Failure => ({
   type: 'cancelled',
-  detail: `It was cancelled after it had failed. ${detail}`,
+  detail: `It was cancelled after it failed. ${detail}`,
   ...(hasCommitted === true && { hasCommitted }),
 });
 

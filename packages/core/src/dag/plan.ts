@@ -124,7 +124,7 @@ class Planner {
     }
     let subDag = this.subDags.get(name);
     if (outer + this.#depthOf(subDag) >= FLOW_LIMITS.nestingMax) {
-      const detail = `With ${name}, DAGs lie more than ${FLOW_LIMITS.nestingMax} deep inside each other.`;
+      const detail = `With ${name}, DAGs are nested more than ${FLOW_LIMITS.nestingMax} levels deep.`;
       return fail({ type: 'invalid-request', detail, node: id, dag: name });
     }
     if (subDag === undefined) {
@@ -155,7 +155,8 @@ function parameterErrorOf(planned: PlannedNode): Failure | undefined {
   const lost = `which version ${(definition ?? subDag?.dag)?.version} of ${calleeOf(node)} no longer has`;
   const detail =
     dangling === undefined
-      ? `"${field}" of ${id} names the parameter ${parameter}, ${lost}. Save the DAG with another.`
+      ? `"${field}" of ${id} names the parameter ${parameter}, ${lost}. Save the DAG with ` +
+        'another parameter.'
       : `An edge leads into the parameter ${parameter} of ${id}, ${lost}. Save the DAG with another edge.`;
   return { type: 'unknown-parameter', detail, node: id, parameter };
 }

@@ -15,7 +15,7 @@ const TYPE = 'too-many-rounds';
  */
 export function tooManyRounds(path: string, repeat: Repeat, last: Failure | undefined): Failure {
   const { while: when, max = FLOW_LIMITS.roundsDefault } = repeat;
-  const finding = `After ${max} rounds of ${path}, its condition still holds: ${when}`;
+  const finding = `After ${max} rounds of ${path}, its condition is still true: ${when}`;
   if (last === undefined) return { type: TYPE, detail: finding };
   const { name, message, code } = errorOfFailure(last);
   const detail = `${finding}. The last error was ${name}: ${message}`;

@@ -64,7 +64,7 @@ export function subDagWarningsOf(
     if (node.dag === undefined) return [];
     const { id, dag: name, timeoutMs } = node;
     const { waits = false, varyingSinks: sinks } = traitsOf(name) ?? {};
-    const ofTimeout = `does not count the waits in the DAG ${name}, and begins again after each. To limit a wait,`;
+    const ofTimeout = `does not count the waits in the DAG ${name}, and restarts after each wait. To limit a wait,`;
     return [
       waits &&
         timeoutMs !== undefined && {
@@ -73,7 +73,11 @@ export function subDagWarningsOf(
         },
       sinks !== undefined &&
         isResultUsed(node, outgoing.get(id) ?? []) && {
-          detail: `The result of ${id} has two shapes. Of the sinks ${listText(sinks)} of the DAG ${name}, one gives its own result if it succeeds alone, and several give an object by their names. Lead them into one last node.`,
+          detail:
+            `The result of ${id} has two possible shapes. If only one of the sinks ` +
+            `${listText(sinks)} of the DAG ${name} succeeds, the result is that sink's ` +
+            'value. If several succeed, it is an object keyed by their names. Connect them ' +
+            'to a single final node.',
         },
     ].flatMap((words) => (words === false ? [] : { node: id, ...words }));
   });

@@ -145,9 +145,9 @@ function conditionProblems(
   const { condition } = parsed;
   if (about === 'any') return [];
   if (!('expression' in condition))
-    return refuse(`\`${condition.about}\` stands only in "when" of an edge`, 0);
+    return refuse(`\`${condition.about}\` can be used only in "when" of an edge`, 0);
   if (about === 'either' || condition.isConstant || condition.about === about) return [];
-  const reason = `Here is no \`${condition.about}\`, only \`${about}\``;
+  const reason = `\`${condition.about}\` is not available here, only \`${about}\``;
   return refuse(reason, text.indexOf(condition.about));
 }
 
@@ -222,11 +222,11 @@ function sentenceParts(
       if ('responder' in problem) {
         return [
           `"respondWith" names ${problem.responder}, which is not a sink of the DAG`,
-          'name only nodes that no edge leaves, except for an error',
+          'name only nodes that have no outgoing edges other than error edges',
         ];
       }
       return [
-        `Sub-DAGs lie ${problem.depth} deep inside each other`,
+        `Sub-DAGs are nested ${problem.depth} levels deep`,
         `keep to ${FLOW_LIMITS.nestingMax}`,
       ];
     case 'unknown-dag':
@@ -248,15 +248,15 @@ function sentenceParts(
       if ('field' in problem) {
         return [
           `"${problem.field}" names ${problem.parameter}, which is not a parameter of ${problem.node}`,
-          'name one that it has',
+          'use one of its parameters',
         ];
       }
       return [
         `Edge ${problem.edge} leads to ${problem.node}, which has no parameter ${problem.parameter}`,
-        'lead it into one that it has',
+        'connect it to one of its parameters',
       ];
     case 'duplicate-node':
-      return [`Two nodes have the id ${problem.node}`, 'give each an id of its own'];
+      return [`Two nodes have the id ${problem.node}`, 'give each node a unique id'];
     case 'parameter-bound-twice':
       return [
         `The parameter ${problem.parameter} of ${problem.node} has more than one edge`,

@@ -51,7 +51,7 @@ test.each([
   [{ function: 'f' }, { when: 'timeout' }, "error.type == 'timeout'"],
   [{ dag: 'inner' }, { when: 'timeout' }, "error.type == 'timeout'"],
   [{ dag: 'inner' }, { when: '!result.rejected' }, 'no `rejected`'],
-  [{ wait: {} }, { when: 'timeout || result.ok' }, 'stands alone'],
+  [{ wait: {} }, { when: 'timeout || result.ok' }, 'used alone'],
   [{ wait: {}, repeat: { while: 'timeout' } }, {}, 'only in "when" of an edge'],
 ])('%j refuses the edge %j', (node, edge, reason) => {
   expect(reasonsOf(node, edge)).toEqual([expect.stringContaining(reason)]);

@@ -38,12 +38,12 @@ function schemaErrorIn(text: string | undefined, subject: AnswerSubject, isTeste
 }
 
 function timeoutEdgeError({ id, wait, each }: DagNode): string | undefined {
-  const remedy = "For a call that fails by its timeout, say `error.type == 'timeout'`";
+  const remedy = "To match a call that timed out, write `error.type == 'timeout'`";
   if (wait === undefined)
-    return `Only a wait has the edge \`timeout\`, and ${id} is not a wait. ${remedy}`;
+    return `Only a wait can have a \`timeout\` edge, and ${id} is not a wait. ${remedy}`;
   return each === undefined
     ? undefined
-    : `${id} has a wait for each item, so it has no edge \`timeout\`. ${remedy}`;
+    : `${id} has a wait for each item, so it cannot have a \`timeout\` edge. ${remedy}`;
 }
 
 export function waitProblems(dag: DagShape, dagOf: DagOf): readonly DagProblem[] {

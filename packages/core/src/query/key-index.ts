@@ -53,7 +53,7 @@ export const isPrefix = (text: unknown): text is string =>
   typeof text === 'string' && text.length <= KEY_LENGTH_MAX && text.isWellFormed();
 
 function findFieldError(field: unknown): string | undefined {
-  if (field === KEY_FIELD) return `${KEY_FIELD} is not a field: ties go by key anyway`;
+  if (field === KEY_FIELD) return `${KEY_FIELD} cannot be a field: ties are always ordered by key`;
   const isPath =
     typeof field === 'string' &&
     field.length <= FIELD_LENGTH_MAX &&
@@ -70,6 +70,6 @@ function findFieldError(field: unknown): string | undefined {
 export function findFieldsError(fields: unknown): string | undefined {
   if (!Array.isArray(fields) || fields.length === 0 || fields.length > INDEX_FIELDS_MAX)
     return `an index has one to ${INDEX_FIELDS_MAX} fields`;
-  if (new Set(fields).size < fields.length) return 'a field may come only once';
+  if (new Set(fields).size < fields.length) return 'a field may appear only once';
   return fields.map(findFieldError).find((error) => error !== undefined);
 }

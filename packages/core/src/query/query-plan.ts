@@ -71,7 +71,7 @@ export const indexNotFound = (name: string | undefined): Failure => ({
 
 const indexBuilding = (name: string | undefined): Failure => ({
   type: 'index-building',
-  detail: `The index ${shownValue(name)} is still being built. Ask again when its status is ready.`,
+  detail: `The index ${shownValue(name)} is still being built. Try again when its status is ready.`,
 });
 
 export class QueryPlan {

@@ -75,7 +75,7 @@ function rangeOfBounds(prefix: string, { gt, gte, lt, lte }: Bounds): PositionRa
 
 function findWhereError({ fields }: KeyIndex, { index, where }: Query): Failure | undefined {
   const has = (field: string): boolean => Object.hasOwn(where, field);
-  const named = `the index ${shownValue(index)} has ${fields.join(', ')}`;
+  const named = `the index ${shownValue(index)} has the fields ${fields.join(', ')}`;
   for (const [field, condition] of Object.entries(where)) {
     const at = fields.indexOf(field);
     if (at === -1) return invalidQuery(`where has ${shownValue(field)}, but ${named}.`);
@@ -93,7 +93,8 @@ function findWhereError({ fields }: KeyIndex, { index, where }: Query): Failure 
       )
     )
       return invalidQuery(
-        `where.${field} is too long: an index has the first ${INDEXED_LENGTH_MAX} characters of a string, and a query's must be shorter.`,
+        `where.${field} is too long: an index stores the first ${INDEXED_LENGTH_MAX} ` +
+          'characters of a string, and a string in a query must be shorter.',
       );
   }
   return undefined;

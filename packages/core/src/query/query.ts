@@ -57,7 +57,9 @@ function parseBounds(place: string, given: Readonly<Record<string, unknown>>): R
       );
     if (!isBound(bound))
       return fail(
-        invalidQuery(`${place}.${name} is ${shownValue(bound)}; a bound is a number or a string.`),
+        invalidQuery(
+          `${place}.${name} is ${shownValue(bound)}; a bound must be a number or a string.`,
+        ),
       );
     bounds[name] = bound;
   }
@@ -78,7 +80,8 @@ function parseWhere(where: unknown): Result<Query['where']> {
   if (!isObject(where))
     return fail(
       invalidQuery(
-        `where is ${shownValue(where)}; it is an object, with a value or a range for each field.`,
+        `where is ${shownValue(where)}; it must be an object, with a value or a range for ` +
+          'each field.',
       ),
     );
   const conditions: [string, FieldValue | Bounds][] = [];
@@ -93,7 +96,8 @@ function parseWhere(where: unknown): Result<Query['where']> {
     else
       return fail(
         invalidQuery(
-          `${place} is ${shownValue(given)}; it is a string, a number, true, false, null or a range.`,
+          `${place} is ${shownValue(given)}; it must be a string, a number, true, false, ` +
+            'null or a range.',
         ),
       );
   }
@@ -109,18 +113,20 @@ function parseSource(index: unknown, prefix: unknown): Result<Pick<Query, 'index
     return isPrefix(prefix)
       ? succeed({ prefix })
       : fail(
-          invalidQuery(`prefix is a well-formed string of at most ${KEY_LENGTH_MAX} characters.`),
+          invalidQuery(
+            `prefix must be a well-formed string of at most ${KEY_LENGTH_MAX} characters.`,
+          ),
         );
   return isPrefix(index) && index !== ''
     ? succeed({ index })
-    : fail(invalidQuery(`index is ${shownValue(index)}; it is the name of an index.`));
+    : fail(invalidQuery(`index is ${shownValue(index)}; it must be the name of an index.`));
 }
 
 /** @param options decoded JSON. An option that is `null` counts as absent. */
 export function parseQuery(method: QueryMethod, options: unknown): Result<Query> {
   const known = OPTIONS[method];
   if (!isObject(options))
-    return fail(invalidQuery(`A ${method} is an object, { ${known.join(', ')} }.`));
+    return fail(invalidQuery(`A ${method} must be an object, { ${known.join(', ')} }.`));
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined)
     return fail(
@@ -136,18 +142,20 @@ export function parseQuery(method: QueryMethod, options: unknown): Result<Query>
   const where = parseWhere(given);
   if (!where.ok) return where;
   if (order !== undefined && order !== 'asc' && order !== 'desc')
-    return fail(invalidQuery(`order is ${shownValue(order)}; it is "asc" or "desc".`));
+    return fail(invalidQuery(`order is ${shownValue(order)}; it must be "asc" or "desc".`));
   const limitMax = method === 'query' ? KEY_PAGE_SIZE_MAX : Number.MAX_SAFE_INTEGER;
   if (
     limit !== undefined &&
     !(typeof limit === 'number' && limit % 1 === 0 && limit >= 1 && limit <= limitMax)
   ) {
     const range = method === 'query' ? `from 1 to ${limitMax}` : 'of 1 or more';
-    return fail(invalidQuery(`limit is ${shownValue(limit)}; it is a whole number ${range}.`));
+    return fail(invalidQuery(`limit is ${shownValue(limit)}; it must be a whole number ${range}.`));
   }
   if (cursor !== undefined && typeof cursor !== 'string')
     return fail(
-      invalidQuery(`cursor is ${shownValue(cursor)}; it is the string that the last page had.`),
+      invalidQuery(
+        `cursor is ${shownValue(cursor)}; it must be the cursor from the previous page.`,
+      ),
     );
   return succeed({ ...source.value, where: where.value, order, limit, cursor });
 }

@@ -59,8 +59,8 @@ export function startsFailure(count: number, length: number): Failure | undefine
   }
   if (length <= START_LIMITS.lengthMax) return undefined;
   const detail =
-    'The arguments of all that a run starts or resumes may take 16 MB as JSON. Put large values into ' +
-    'keys, and pass their names.';
+    'The arguments of all the runs that a run starts or resumes are limited to 16 MB of JSON ' +
+    'in total. Put large values into keys, and pass their names.';
   return { type: 'value-too-large', detail };
 }
 
@@ -71,9 +71,9 @@ const invalidTime = (detail: string): Result<never> =>
 export function startTimeOf(at: string, nowMs: number): Result<number> {
   const atMs = msOfIsoTime(at);
   if (atMs === undefined)
-    return invalidTime('at is a time in ISO 8601, such as 2030-01-31T07:00:00Z.');
+    return invalidTime('at must be a time in ISO 8601, such as 2030-01-31T07:00:00Z.');
   return atMs - nowMs > START_LIMITS.aheadMsMax
-    ? invalidTime('at may be a year ahead, at most.')
+    ? invalidTime('at must be no more than a year ahead.')
     : succeed(atMs);
 }
 

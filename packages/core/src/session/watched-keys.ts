@@ -13,6 +13,6 @@ export const joinWatched = (a: readonly Key[] | undefined, b: readonly Key[]): r
 /** Returns a failure if a run watches too many distinct keys. */
 export function watchFailure(keys: readonly Key[]): Failure | undefined {
   if (keys.length <= WATCHED_KEYS_MAX) return undefined;
-  const detail = `cloud.watch: a run may watch ${WATCHED_KEYS_MAX} keys; these are ${keys.length}.`;
+  const detail = `cloud.watch: a run may watch ${WATCHED_KEYS_MAX} keys; got ${keys.length}.`;
   return { type: 'value-too-large', detail };
 }

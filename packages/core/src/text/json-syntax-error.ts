@@ -33,8 +33,8 @@ function endOfString(text: string, start: number): number | JsonSyntaxError {
 const habits: readonly (readonly [RegExp, string])[] = [
   [/^(?:```|~~~)/u, 'a Markdown fence; leave it out'],
   [/^(?:\/[/*]|#)/u, 'a comment, which JSON does not have'],
-  [/^['‘’“”„]/u, 'a quote of another kind; JSON takes straight double quotes'],
-  [/^$/u, 'the end, too early'],
+  [/^['‘’“”„]/u, 'the wrong kind of quote; JSON takes straight double quotes'],
+  [/^$/u, 'an unexpected end'],
 ];
 
 function unexpected(text: string, offset: number, expected: Expected): JsonSyntaxError {

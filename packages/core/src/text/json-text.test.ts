@@ -38,7 +38,7 @@ test.each([
   ['{a: 1}', 'instead of a name in double quotes'],
   ['[\u00A01]', 'U+00A0'],
   ['"C:\\Users"', 'column 4 has a backslash'],
-  ['[[1]', 'the end, too early'],
+  ['[[1]', 'an unexpected end'],
   [' ', 'is empty'],
 ])('%j: %s', (text, reason) => {
   expect(parseJsonText(text)).toMatchObject({ ok: false, reason: expect.stringContaining(reason) });

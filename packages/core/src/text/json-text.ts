@@ -24,7 +24,7 @@ const SHOWN_LENGTH_MAX = 40;
 function lossOf(literal: string): string | undefined {
   if (!isRounded(literal)) return undefined;
   const value = Number(literal);
-  if (!Number.isFinite(value)) return 'a number beyond ±1.8e308, the largest there is';
+  if (!Number.isFinite(value)) return 'a number beyond ±1.8e308, the largest possible';
   const shown =
     literal.length > SHOWN_LENGTH_MAX ? `${literal.slice(0, SHOWN_LENGTH_MAX)}…` : literal;
   return `the number ${shown}, which would become ${value}`;

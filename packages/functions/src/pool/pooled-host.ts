@@ -71,7 +71,8 @@ export interface PoolOptions {
 function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
   const cause =
     instances === 0
-      ? `Calls of other functions kept the memory of a worker, so it had no room for the function ${name}.`
+      ? 'Calls of other functions held the memory of a worker, so it had no room for the ' +
+        `function ${name}.`
       : `${instances === 1 ? 'The only instance' : `All ${instances} instances`} of the function ${name} ` +
         'that a worker has room for stayed busy.';
   const detail = `${cause} Call it again later, or with fewer concurrent callers.`;
@@ -80,7 +81,9 @@ function busyFailure({ name }: FunctionDefinition, instances: number): Failure {
 
 const loadingFailure = ({ name }: FunctionDefinition): Failure => ({
   type: 'overloaded',
-  detail: `An instance of the function ${name} was still loading, and none came free. Call it again later.`,
+  detail:
+    `An instance of the function ${name} was still loading, and no other instance became ` +
+    'free. Call it again later.',
   function: name,
 });
 

@@ -171,11 +171,11 @@ def main(cloud):
   test('raises a TypeError for misuse, in the words of Python', async () => {
     using f = start(evaluating());
     const cases = {
-      'cloud.get("")': 'cloud.get: a key is a non-empty string',
-      'cloud.put_if_absent("a", 1, ttl_ms=0)': 'cloud.put_if_absent: ttl_ms is a whole number',
-      'cloud.update(["a"], str)': 'cloud.update: a key is',
+      'cloud.get("")': 'cloud.get: a key must be a non-empty string',
+      'cloud.put_if_absent("a", 1, ttl_ms=0)': 'cloud.put_if_absent: ttl_ms must be a whole number',
+      'cloud.update(["a"], str)': 'cloud.update: a key must be',
       'cloud.update("b", lambda _: cloud.update("b", str))': 'inside its own change',
-      'cloud.merge("a", ["counter", 1])': 'made by cloud.lattice',
+      'cloud.merge("a", ["counter", 1])': 'created with cloud.lattice',
       'cloud.merge("a", cloud.lattice.counter("1"))': 'takes a finite number',
       'cloud.put("a", cloud.lattice.max(1))': 'cloud.merge',
       'cloud.lattice.set("abc")': 'a list or a set',

@@ -122,7 +122,7 @@ export class PythonFetches {
   read(id: number, timeoutMs: unknown, reader: Answer): void {
     const fetch = this.#open.get(id);
     if (fetch === undefined || fetch.reader !== undefined) {
-      const reason = 'The request belongs to an earlier call, or too many are open.';
+      const reason = 'The request belongs to an earlier call, or too many requests are open.';
       reader(() => ['"error"', json(reason), '"fetch-failed"']);
       return;
     }
@@ -191,7 +191,7 @@ export class PythonFetches {
     const { reader, isInBody } = fetch;
     if (reader === undefined) {
       const hasRoom = this.#unreadBytes + sizeOf(outcome) <= UNREAD_BYTES_MAX;
-      fetch.unread = hasRoom ? outcome : failed('The call has left 256 MB of responses unread.');
+      fetch.unread = hasRoom ? outcome : failed('The call left 256 MB of responses unread.');
       this.#unreadBytes += sizeOf(fetch.unread);
       return;
     }

@@ -127,7 +127,7 @@ export class PythonJail implements Sandbox {
       memoryMb,
     };
     this.#lease = createConnection(options.launcherPath);
-    this.#lease.on('close', () => this.#break('The server has ended it.'));
+    this.#lease.on('close', () => this.#break('The server stopped it.'));
     this.#lease.write(`${json(request)}\n`);
     createInterface({ input: this.#lease.on('error', ignore) })
       .on('error', ignore)
@@ -202,7 +202,7 @@ export class PythonJail implements Sandbox {
     if (this.#isDisposed || this.#unconfirmed.has(number)) return;
     this.#tell('kill', number);
     const check = (): void => {
-      if (this.#unconfirmed.has(number)) this.#break('Another call could not be ended in it.');
+      if (this.#unconfirmed.has(number)) this.#break('Another call in it could not be stopped.');
     };
     // The confirmation may have arrived while this thread was busy, so the sockets are read first.
     const cancel = this.#options.timers.after(CONFIRM_MS, () => setImmediate(check));

@@ -68,7 +68,7 @@ test('takes the export and the form that are named, or says what is wrong', () =
   expect(read(source, { export: 'b', form: 'ports' })).toBe('b ports event context');
   expect(read(source)).toContain('has the functions a, b');
   expect(read(source, { export: 'd' })).toContain('`export` names d');
-  expect(read(source, { export: 'c' })).toContain('must be made with `def`');
+  expect(read(source, { export: 'c' })).toContain('must be defined with `def`');
   expect(read(source, { form: 'azure' })).toContain('not azure');
   expect(read('app = Flask("a")\n@app.route("/")\ndef index(): pass')).toContain('WSGI');
   expect(read('app = func.FunctionApp()\n@app.route("a")\ndef a(req): pass')).toContain('Azure');

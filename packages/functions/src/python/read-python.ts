@@ -136,7 +136,7 @@ function missingOf(
 export function readPython(source: string, named: Named): Result<PythonEntry> {
   const refuse = (detail: string) => fail({ type: 'unsupported-signature', detail });
   if (named.form !== undefined && !FORMS.includes(named.form))
-    return refuse(`Python has the forms ${FORMS.join(', ')}, and not ${named.form}.`);
+    return refuse(`Python has the forms ${FORMS.join(', ')}, not ${named.form}.`);
   const { names } = topLevelOf(source);
   const own = [...names].flatMap(([name, { kind }]) =>
     kind === 'def' && !name.startsWith('_') ? name : [],
@@ -161,7 +161,7 @@ export function readPython(source: string, named: Named): Result<PythonEntry> {
   const isHandler = HANDLER_FORMS.includes(form);
   const isClass = defined.kind === 'class' && form === 'cloudburst' && defined.methods.has('run');
   if (!isHandler && defined.kind !== 'def' && !isClass)
-    return refuse(`${chosen} must be made with \`def\`, so that its parameters can be read.`);
+    return refuse(`${chosen} must be defined with \`def\`, so that its parameters can be read.`);
   const position = parametersOf(defined).findIndex(({ name }) => name === 'cloud');
   // Lambda's context and Cloudburst's library have a `cloud`.
   const implied = form === 'ports' || form === 'openlambda' ? undefined : Number(isHandler);

@@ -153,7 +153,7 @@ function openTest(path: string, ofFolder: number | undefined): void {
     const edition = stated ?? ofFolder;
     const optionsError = allLevels.includes(consistency)
       ? findIndexesError(indexes)
-      : `consistency is one of ${allLevels.join(', ')}`;
+      : `consistency must be one of ${allLevels.join(', ')}`;
     if (optionsError !== undefined) {
       new OutgoingFrame().send(control, JSON.stringify(`${optionsError}.`), 'null');
       return;

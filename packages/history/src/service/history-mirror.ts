@@ -249,7 +249,7 @@ export class HistoryMirror {
   }
 
   #fail(why: string): void {
-    const detail = `The history cannot be loaded from the engine: ${why}.`;
+    const detail = `The history cannot be loaded from the database: ${why}.`;
     this.#fault = new StoreRefusal({ type: 'unavailable', detail });
     this.#wake();
   }

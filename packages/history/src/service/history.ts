@@ -411,7 +411,7 @@ export class RunHistory implements HistoryPort {
     const { ended, runs, length } = block;
     this.#delayMs = runs > QUIET_RUNS_MAX ? BUSY_DELAY_MS : this.#quietDelayMs;
     if (this.#backlogLength > BACKLOG_LENGTH_MAX) {
-      this.#onLost(runs, new Error('The disk does not keep up with the runs'));
+      this.#onLost(runs, new Error('The disk cannot keep up with the runs'));
       return;
     }
     this.#backlogLength += length;

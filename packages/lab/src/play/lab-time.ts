@@ -51,7 +51,7 @@ export class LabTime {
 
   async settle(): Promise<void> {
     for (let turn = 0; ; turn += 1) {
-      assert(turn < TURNS_PER_STEP_MAX, 'The cluster does not come to rest');
+      assert(turn < TURNS_PER_STEP_MAX, 'The cluster does not become idle');
       // Any turn may start a chain of promises, also one that never reaches a store.
       await settlePromises();
       if (this.turns.runNext()) continue;

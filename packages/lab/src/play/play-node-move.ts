@@ -85,11 +85,12 @@ function whyNotReady(stage: Stage, run: Run, node: NodeId): string {
   if (run.results.has(node)) return `${node} has already returned.`;
   if (run.skipped.has(node) || run.skipped.has(topNodeOf(node))) return `${node} was skipped.`;
   if (run.status === 'succeeded') return `The run has ended without ${node}.`;
-  if (run.backingOff.has(node)) return `${node} waits for its retry, which a step \`wait\` brings.`;
+  if (run.backingOff.has(node))
+    return `${node} waits for its retry, which a \`wait\` step triggers.`;
   if (run.hasEnded) return `The run has failed: ${run.state().error?.detail}`;
   const [open] = run.segments.waits;
   if (open !== undefined)
-    return `The run is suspended at ${open.node}, which a step \`resume\` or \`wait\` ends.`;
+    return `The run is suspended at ${open.node}, which a \`resume\` or \`wait\` step ends.`;
   if (stage.call(run, node) !== undefined) return `${node} is still waiting for an answer.`;
   const missing = run
     .upstreamOf(node)

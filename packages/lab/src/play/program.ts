@@ -345,7 +345,7 @@ function bindArguments(dag: Dag, run: LabRun, definitions: Definitions): Argumen
           parameters.some((known) => known.name === name),
           `${node.id} has no parameter ${name}.`,
         );
-        demand(!fromEdges.has(name), `${name} of ${node.id} already comes over an edge.`);
+        demand(!fromEdges.has(name), `${name} of ${node.id} already gets its value from an edge.`);
         bound.set(name, argumentOf(value, `${node.id}.${name}`));
       }
       for (const { name, required } of parameters) {

@@ -38,7 +38,7 @@ test.each([
   [[{ ...holds, isConcurrent: false }], 'No verdict: nothing ran side by side.'],
   [[holds, { ...holds, unjudged: 1 }], 'No verdict: some orders could not be judged.'],
   [[holds, undefined], 'No verdict: some orders could not be judged.'],
-  [[holds, { ...holds, blindSpots: ['fetch'] }], 'No race found, but not all was judged.'],
+  [[holds, { ...holds, blindSpots: ['fetch'] }], 'No race found, but not everything was judged.'],
   [[{ ...holds, unfinished: 2 }], 'No race found, but runs failed.'],
   [
     [{ ...holds, coverage: { writtenKeys: [], absentKeys: ['k'] } }],
@@ -46,7 +46,7 @@ test.each([
   ],
   [
     [{ ...holds, coverage: { writtenKeys: ['k'], missingCallees: ['f'] } }],
-    'No race found, but not all was judged.',
+    'No race found, but not everything was judged.',
   ],
 ])('without a find, the headline claims no more than was shown: %#', (results, text) => {
   const trials = results.map((result) => ({ result }));

@@ -113,7 +113,7 @@ export function racesHeadline(report: RaceReport): string {
       .map(({ cause }) => cause),
   );
   if (causes.has('blind-spot') || causes.has('missing-callee') || causes.has('missing-response'))
-    return 'No race found, but not all was judged.';
+    return 'No race found, but not everything was judged.';
   if (causes.has('no-data')) return 'No verdict: the runs find no data, and write nothing.';
   return conclusions.every((conclusion) => isSure(conclusion)) && omissions.length === 0
     ? 'No race with these rivals, inputs and data.'

@@ -63,7 +63,7 @@ test('Timeline breaks in 96 of 210 interleavings, and its smallest interleaving 
   const timeline = await loadTimeline();
   const result = await search(timeline);
   const { stair, choices, lines, verdict } = result.smallest!;
-  expect(searchText(result)).toBe('Broken in 6 steps. After step 4 nothing could save it.');
+  expect(searchText(result)).toBe('Broken in 6 steps. After step 4 that was unavoidable.');
   expect(stair.map(oddsText).join(', ')).toBe(
     '96 of 210, 20 of 60, 10 of 30, 6 of 12, 3 of 3, 2 of 2, 1 of 1',
   );
@@ -126,7 +126,7 @@ describe('a rule of one’s own', () => {
     ['read.a.k === read.dan.k', 'The rule failed after step 1: read.dan is undefined.'],
     ['{ read.b.k }', 'The rule failed after step 2: it returned nothing instead of true or false.'],
     ['results.bb !== 7', 'The rule failed before the first step: results.bb is undefined.'],
-    ['results.b === 7', 'Decided before the first step: whatever comes, the rule breaks.'],
+    ['results.b === 7', 'Decided before the first step: whatever happens, the rule breaks.'],
   ])('%s is reported', async (body, text) => {
     expect(searchText(await search(chain, { rule: ruleOf(body) }))).toBe(text);
   });

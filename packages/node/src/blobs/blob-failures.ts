@@ -14,7 +14,7 @@ export const diskFull: Failure = {
 export function failureOfBlobs(error: unknown): Result<never> {
   if (error instanceof StoreRefusal) return fail(error.failure);
   if (error instanceof EngineFailure)
-    return fail({ type: 'unavailable', detail: `The engine has not answered (${error.message}).` });
+    return fail({ type: 'unavailable', detail: `The database did not answer (${error.message}).` });
   const code = systemCodeOf(error);
   if (code === 'ENOSPC' || code === 'EDQUOT') return fail(diskFull);
   return fail({

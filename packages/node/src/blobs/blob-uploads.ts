@@ -24,7 +24,7 @@ export interface BlobPart {
 type Pieces = AsyncIterable<Uint8Array>;
 
 const invalid = (detail: string) =>
-  fail({ type: 'invalid-request', detail: `${detail} Nothing of it is kept.` });
+  fail({ type: 'invalid-request', detail: `${detail} The upload was discarded.` });
 
 export class BlobUploads {
   readonly #folder: BlobFolder;
@@ -65,7 +65,7 @@ export class BlobUploads {
       }
       const { bytes } = writer;
       if (!isWhole() || (bytes < part.bytes && part.upload === ''))
-        return invalid('The upload has ended early.');
+        return invalid('The upload ended early.');
       if (bytes === part.bytes) return await this.#finish(part, writer);
       this.#pause(key, writer);
       writer = undefined;
@@ -107,7 +107,7 @@ export class BlobUploads {
   async #finish({ sha256, bytes }: BlobPart, writer: BlobWriter): Promise<Result<number>> {
     if (!(await writer.finish(sha256)))
       return invalid(
-        'The file has another SHA-256 than its address says. It may have changed meanwhile.',
+        'The file does not match the SHA-256 in its URL. It may have changed during the upload.',
       );
     await this.#keep(sha256);
     return succeed(bytes);

@@ -65,7 +65,7 @@ describe.each([
     await send(0, 10);
     expect(await send(11, 20)).toMatchObject(refused('begins at 10'));
     expect(await send(0, Infinity, { sha256: '0'.repeat(64) })).toMatchObject(
-      refused('another SHA-256'),
+      refused('does not match the SHA-256'),
     );
     expect(files()).toEqual([]);
     await send(0, 10);

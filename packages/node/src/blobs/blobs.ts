@@ -258,8 +258,9 @@ export class Blobs {
     const { size } = this.#damaged;
     const named = [...this.#damaged.values()].slice(0, DAMAGED_NAMED_MAX).join(', ');
     const detail =
-      `${size === 1 ? '1 file of a function is' : `${size} files of functions are`} damaged or lost: ${named}` +
-      `${size > DAMAGED_NAMED_MAX ? ' and more' : ''}. Calls that need one fail. Deploy its folder again.`;
+      `${size === 1 ? '1 file of a function is' : `${size} files of functions are`} damaged ` +
+      `or lost: ${named}${size > DAMAGED_NAMED_MAX ? ' and more' : ''}. Calls that need such ` +
+      "a file fail. Deploy the function's folder again.";
     this.#onDamage?.(size === 0 ? undefined : detail);
   }
 

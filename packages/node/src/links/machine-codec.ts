@@ -38,6 +38,6 @@ export class MachineDecoder implements Decoder<MachineFrame> {
       return ownMachineFrame.parse(wire);
     const frame = this.#roles.decode(wire);
     if (frame === undefined || frame.type === 'message' || frame.type === 'ping') return frame;
-    throw new Error(`A machine must not say ${frame.type}`);
+    throw new Error(`A machine must not send ${frame.type}`);
   }
 }

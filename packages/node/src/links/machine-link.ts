@@ -41,7 +41,8 @@ export class MachineLink extends Connection<MachineFrame> {
       this.#silentPings =
         socket.bytesRead > bytesRead || this.hasUnread ? 0 : this.#silentPings + 1;
       bytesRead = socket.bytesRead;
-      if (this.#silentPings >= SILENT_PINGS_MAX) this.close(`Nothing came for ${silenceMs} ms`);
+      if (this.#silentPings >= SILENT_PINGS_MAX)
+        this.close(`Nothing was received for ${silenceMs} ms`);
       else this.send({ type: 'ping', number: (number += 1) });
     }, silenceMs / SILENT_PINGS_MAX).unref();
     socket.once('close', () => clearInterval(timer));

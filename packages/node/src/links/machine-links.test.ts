@@ -112,7 +112,7 @@ test('a call fails without a link, a handler or a result, and when its link brea
   b.links.serve('unpackable', () => Symbol('no data'));
   b.links.serve('stop', () => b.links.close());
   await expect(a.links.call('m3', 'any', 1)).rejects.toThrow('no link to m3');
-  await expect(a.links.call('m2', 'unknown', 1)).rejects.toThrow('Nobody there handles unknown');
+  await expect(a.links.call('m2', 'unknown', 1)).rejects.toThrow('There is no handler for unknown');
   await expect(a.links.call('m2', 'throws', 1)).rejects.toThrow('on purpose');
   await expect(a.links.call('m2', 'unpackable', 1)).rejects.toThrow('Unknown type');
   await expect(a.links.call('m2', 'stop', 1)).rejects.toBeInstanceOf(PeerUnreachable);
@@ -205,7 +205,7 @@ test('[PEER3] both ends notice a link that has gone silent, and it comes back', 
     ['m2 up', 'm2 down', 'm2 up'],
     ['m1 up', 'm1 down', 'm1 up'],
   ]);
-  expect(a.seen.problems[0]).toBe('Nothing came for 400 ms');
+  expect(a.seen.problems[0]).toBe('Nothing was received for 400 ms');
 });
 
 test('[PEER3] a process that was busy for longer than the silence keeps its links', async () => {

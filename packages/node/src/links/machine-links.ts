@@ -191,7 +191,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
     this.#sockets.close();
     for (const member of this.#members.values()) {
       this.#forget(member);
-      member.link?.end('This machine stops');
+      member.link?.end('This machine is stopping');
     }
   }
 
@@ -331,7 +331,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
   #admit(caller: Caller, member: Member): void {
     const accept = this.#acceptors.get(caller.hello.purpose);
     if (caller.hello.purpose === 'link') void this.#admitLink(caller, member);
-    else if (accept === undefined) caller.refuse('This machine takes no tunnels yet');
+    else if (accept === undefined) caller.refuse('This machine does not accept tunnels yet');
     else {
       caller.accept();
       this.#keepTunnel(member, caller.socket);
@@ -341,7 +341,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
 
   async #admitLink(caller: Caller, member: Member): Promise<void> {
     // The dialler has given up the link that it had.
-    member.link?.close('The machine has dialled again');
+    member.link?.close('The machine opened a new connection');
     const problem = await this.#probe(member);
     if (problem !== undefined) {
       caller.refuse(`${this.self.id} cannot dial ${member.peer.address}: ${problem}`);
@@ -358,7 +358,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
   }
 
   #follow(member: Member, socket: Socket): void {
-    member.link?.close('The machine has dialled again');
+    member.link?.close('The machine opened a new connection');
     if (!this.#isCurrent(member)) {
       socket.destroy();
       return;

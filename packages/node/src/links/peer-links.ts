@@ -89,7 +89,7 @@ export class PeerLinks {
   }
 
   close(): void {
-    for (const socket of this.#sockets) socket.close('This worker stops');
+    for (const socket of this.#sockets) socket.close('This worker is stopping');
   }
 
   #open(peer: Peer): Link {
@@ -127,7 +127,7 @@ export class PeerLinks {
 
   #receive(link: Link, frame: LinkFrame): void {
     if (frame.type !== 'message') {
-      link.close(`A worker must not say ${frame.type} here`);
+      link.close(`A worker must not send ${frame.type} here`);
       return;
     }
     if (frame.causes !== undefined) link.markKnown(frame.causes);

@@ -28,8 +28,9 @@ export function failureOfRefused(frame: LinkFrame, cause: unknown): RoleMessage 
       type: 'value-too-large',
       node,
       detail:
-        `What ${node} hands on, with all that the invocation has written, is ` +
-        `${megabytes} MB; it may be ${FRAME_BYTES_MAX / MEGABYTE} MB. Write in several invocations.`,
+        `The output of ${node}, together with everything that the invocation has written, is ` +
+        `${megabytes} MB; the limit is ${FRAME_BYTES_MAX / MEGABYTE} MB. Write in several ` +
+        'invocations.',
     },
   };
 }

@@ -51,7 +51,7 @@ function processBehind(link: Link, lent: LinkFrameOf<'lent'>, whenClosed: Promis
 export function borrowProcess(tunnel: Duplex, log: Log): Promise<ReadyProcess> {
   const { promise, resolve, reject } = Promise.withResolvers<ReadyProcess>();
   const closed = Promise.withResolvers<string>();
-  const timer = setTimeout(() => link.close('No process came in time'), LOAN_TIMEOUT_MS);
+  const timer = setTimeout(() => link.close('No process was available in time'), LOAN_TIMEOUT_MS);
   const listener: LinkListener = {
     received: (frame) => {
       clearTimeout(timer);

@@ -27,7 +27,8 @@ const CAUSES: readonly (readonly [path: string, holds: RegExp, sentences: string
   [
     '/proc/self/attr/current',
     /\(enforce\)/u,
-    `The server has an AppArmor profile, and that of a container forbids the jail's mounts. ${OPTIONS}`,
+    "The server has an AppArmor profile, and a container's profile forbids the jail's " +
+      `mounts. ${OPTIONS}`,
   ],
   [
     '/proc/sys/kernel/apparmor_restrict_unprivileged_userns',
@@ -38,7 +39,8 @@ const CAUSES: readonly (readonly [path: string, holds: RegExp, sentences: string
   [
     '/proc/self/status',
     /^Seccomp:\s+2$/mu,
-    `The server has a seccomp profile, and that of a container forbids user namespaces. ${OPTIONS}`,
+    "The server has a seccomp profile, and a container's profile forbids user namespaces. " +
+      OPTIONS,
   ],
 ];
 

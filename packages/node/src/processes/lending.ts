@@ -78,7 +78,7 @@ export class Lending {
   /** Kills the lent processes. */
   close(): void {
     this.#isStopping = true;
-    for (const tunnel of this.#loans.keys()) tunnel.close('The server stops');
+    for (const tunnel of this.#loans.keys()) tunnel.close('The server is stopping');
   }
 
   #open(stream: Duplex, loan: Loan): Link {
@@ -124,7 +124,7 @@ export class Lending {
     link.receiveWith((frame) => {
       if (frame.type === 'message') this.#options.shareTime();
       if (FROM_WORKER.has(frame.type)) tunnel.send(frame);
-      else link.close(`A worker must not say ${frame.type} here`);
+      else link.close(`A worker must not send ${frame.type} here`);
     });
     process.onThread = (report) => {
       process.prioritise(priorityOf(report));

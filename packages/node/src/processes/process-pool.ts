@@ -176,7 +176,7 @@ export class ProcessPool {
     process.prioritise('full');
     this.#serve();
     return {
-      received: ({ type }) => link.close(`A spare must not say ${type}`),
+      received: ({ type }) => link.close(`A spare must not send ${type}`),
       closed: (reason) => {
         ready.onClosed(reason);
         closed.resolve();
@@ -189,7 +189,8 @@ export class ProcessPool {
     this.#isClosed = true;
     this.#cancelRetry?.();
     this.#cancelSpares?.();
-    for (const { taken } of this.#waiters.splice(0)) taken.reject(new Error('The server stops'));
+    for (const { taken } of this.#waiters.splice(0))
+      taken.reject(new Error('The server is stopping'));
     for (const { process, cancelTimer } of this.#standbys) {
       cancelTimer();
       process.kill();

@@ -53,7 +53,7 @@ test('a process with the right token is admitted, and its later frames are deliv
 });
 
 test.each<[string, LinkFrame, string]>([
-  ['a wrong token', { ...ready, token: 'wrong' }, 'Nobody with that token is expected'],
+  ['a wrong token', { ...ready, token: 'wrong' }, 'No worker with that token is expected'],
   ['another protocol', { ...ready, protocol: 0 }, `Expected protocol ${PROTOCOL_VERSION}, not 0`],
   ['another frame', next, 'Expected ready, not ping'],
 ])('%s: the connection ends, and the log says why', async (_, frame, reason) => {

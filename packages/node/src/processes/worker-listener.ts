@@ -43,7 +43,7 @@ export class WorkerListener {
   /** Stops listening and closes every link. */
   close(): void {
     this.#server?.close();
-    for (const link of this.#links) link.close('The server stops');
+    for (const link of this.#links) link.close('The server is stopping');
   }
 
   #accept(socket: Socket): void {
@@ -66,7 +66,7 @@ export class WorkerListener {
         else
           log[hasSentFrame ? 'warn' : 'debug'](
             { reason },
-            'a connection ended before anybody was ready',
+            'a connection ended before the worker was ready',
           );
       },
       refused: (frame, cause) => log.error({ frame: frame.type, cause: String(cause) }, 'not sent'),
@@ -90,7 +90,7 @@ export class WorkerListener {
       return undefined;
     }
     const connection = this.#options.admit(frame, link);
-    if (connection === undefined) link.close('Nobody with that token is expected');
+    if (connection === undefined) link.close('No worker with that token is expected');
     return connection;
   }
 }

@@ -324,7 +324,7 @@ export async function runWorker(options: WorkerOptions): Promise<void> {
         welcomed = new WelcomedWorker(options, server, frame);
         for (const socket of early) welcomed.accept(socket);
       } else if (welcomed?.receive(frame) !== true) {
-        server.close(`The server must not say ${frame.type} here`);
+        server.close(`The server must not send ${frame.type} here`);
       }
     },
     closed: (reason) => {

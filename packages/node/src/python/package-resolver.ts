@@ -64,7 +64,7 @@ function lockOf(wanted: readonly Requirement[], { packages, ofIndex }: Provided)
     const own = named.get(name)?.hashes;
     return own === undefined ? [] : [[`${name}==${version}`, own.slice()] as const];
   });
-  const detail = `${ofIndex?.detail} So the function has the versions that were installed already.`;
+  const detail = `${ofIndex?.detail} The function therefore uses the versions that were already installed.`;
   return {
     packages: Object.fromEntries(pinned.map(({ name, version }) => [name, version])),
     hashes: Object.fromEntries(hashes),
@@ -177,14 +177,14 @@ export class PackageResolver {
     const name = nameIn(requirement);
     const missing = `${requirement} is not installed on this server`;
     if (this.#isOffline) {
-      const detail = `${missing}, and PACKAGES=offline lets it ask no index.`;
+      const detail = `${missing}, and PACKAGES=offline prevents it from contacting an index.`;
       return fail({ type: 'package-not-found', detail, package: name });
     }
     const [type, more] = mayInstall
       ? (['package-not-found', 'pip found no version that fits the others.'] as const)
       : ([
           'role-needed',
-          'installing needs Owner. Ask the owner to save a function with it.',
+          'installing needs the Owner role. Ask the owner to save a function with it.',
         ] as const);
     return fail({ type, detail: `${missing}, and ${more}`, package: name });
   }

@@ -22,7 +22,7 @@ function detailOfIndex(host: string, status: string | undefined, reason: string)
   }
   return status === '401' || status === '403'
     ? `The index at ${host} refuses pip's login (${status}). Check the credentials in pip's configuration.`
-    : `The index at ${host} is out of order: it answers ${status}. Try again later.`;
+    : `The index at ${host} is not working: it answers ${status}. Try again later.`;
 }
 
 /** @param name the package that was not found, if pip says that */

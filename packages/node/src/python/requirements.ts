@@ -29,8 +29,8 @@ export const normalisedName = (name: string): string =>
 
 export function invalidRange(name: string, range: string): Result<never> {
   const detail =
-    `${JSON.stringify(name.slice(0, 200))} of \`packages\` must be a package's name with a version, a ` +
-    `range such as >=2,<3, or *; this has ${JSON.stringify(range.slice(0, 200))}. ` +
+    `${JSON.stringify(name.slice(0, 200))} of \`packages\` must be a package's name with a ` +
+    `version, a range such as >=2,<3, or *; got ${JSON.stringify(range.slice(0, 200))}. ` +
     "Packages come from pip's index only.";
   return fail({ type: 'invalid-request', detail, package: name.slice(0, 200) });
 }

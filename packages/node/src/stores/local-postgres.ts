@@ -134,7 +134,7 @@ export class LocalPostgres {
       const said = readFileSync(this.logFile, 'utf8').trim().split('\n').slice(-5).join('\n');
       if (!/postmaster\.pid|shared memory block/u.test(said) || waitedMs > LOCKED_MS_MAX)
         throw new EngineRefused(
-          `PostgreSQL did not start in ${this.#folder.path}. Fix what it says, or set DATA_DIR to another folder:\n${said}`,
+          `PostgreSQL did not start in ${this.#folder.path}. Fix the error below, or set DATA_DIR to another folder:\n${said}`,
         );
       await delay(10 * POLL_MS);
       this.#spawn();

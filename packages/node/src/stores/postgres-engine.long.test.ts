@@ -320,6 +320,6 @@ describe.skipIf(programs.length === 0)('on PostgreSQL', () => {
     expect(await refusalOf(postgres.url())).toContain('its commits hang');
     await configure(postgres, 'synchronous_standby_names', '');
     // A start notices only a rival that answers within half a second of the first primary.
-    await expect.poll(() => refusalOf(url)).toMatch(/Both .* take writes/u);
+    await expect.poll(() => refusalOf(url)).toMatch(/Both .* accept writes/u);
   });
 });

@@ -130,7 +130,7 @@ export class PostgresFolder {
     if (child.exitCode === 0) return;
     const said = readFileSync(logFile, 'utf8').trim().split('\n').slice(-5).join('\n');
     throw new EngineRefused(
-      `PostgreSQL's ${name} failed in ${this.path}. Fix what it says, or set DATA_DIR to another folder:\n${said}`,
+      `PostgreSQL's ${name} failed in ${this.path}. Fix the error below, or set DATA_DIR to another folder:\n${said}`,
     );
   }
 

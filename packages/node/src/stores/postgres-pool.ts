@@ -82,7 +82,7 @@ export class PostgresPool {
     values: unknown[] = [],
     deadlineMs = DEADLINE_MS,
   ): Promise<Row[]> {
-    if (this.#isClosed) throw new EngineFailure('no-effect', 'The engine has been closed.');
+    if (this.#isClosed) throw new EngineFailure('no-effect', 'The database has been closed.');
     const session = this.#session ?? (await (this.#search ??= this.#seek()));
     const lane = this.#lanes[laneName];
     await lane.enter();
@@ -96,7 +96,7 @@ export class PostgresPool {
     } catch (cause) {
       if (connection === undefined) throw cause;
       const { code, message } = postgresErrorOf(cause);
-      const text = `The engine at ${session.host.name} failed: ${message}.`;
+      const text = `The database at ${session.host.name} failed: ${message}.`;
       const isAnswer = ABOUT_STATEMENT.test(code);
       if (WITHOUT_EFFECT.has(code)) throw new EngineFailure('no-effect', text, { isAnswer });
       // A full disk under the log ends the server instead, perhaps in the middle of the commit.
@@ -132,7 +132,7 @@ export class PostgresPool {
   async #seek(): Promise<Session> {
     try {
       const primary = await findPrimary(this.#target, false);
-      this.#log.info({ host: primary.host.name }, "found the engine's primary");
+      this.#log.info({ host: primary.host.name }, "found the database's primary");
       return this.#adopt(primary);
     } catch (cause) {
       const { message } = postgresErrorOf(cause);
@@ -151,7 +151,7 @@ export class PostgresPool {
     const unreachable = (reason: string): EngineFailure =>
       new EngineFailure(
         'no-effect',
-        `The engine at ${session.host.name} is out of reach: ${reason}.`,
+        `The database at ${session.host.name} is unreachable: ${reason}.`,
       );
     if (session !== this.#session) throw unreachable('an earlier statement failed');
     const connection = await PostgresConnection.open(this.#target, session.host).catch(
@@ -175,7 +175,7 @@ export class PostgresPool {
   /** Statements in flight keep their own deadlines: a late beat must not undo a large save. */
   #doubt(session: Session, reason: string): void {
     if (session !== this.#session) return;
-    this.#log.warn({ host: session.host.name, reason }, "lost the engine's primary");
+    this.#log.warn({ host: session.host.name, reason }, "lost the database's primary");
     this.#endSession();
   }
 

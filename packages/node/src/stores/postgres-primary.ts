@@ -73,14 +73,15 @@ function refuseUnsafe(
 ): void {
   if (found.version_number < VERSION_MIN * 10_000)
     throw new EngineRefused(
-      `The engine at ${name} is PostgreSQL ${found.version}. Upgrade it to ${VERSION_MIN} or newer.`,
+      `The database at ${name} is PostgreSQL ${found.version}. Upgrade it to ${VERSION_MIN} ` +
+        'or newer.',
     );
   for (const setting of ['fsync', 'full_page_writes'] as const)
     if (!found[setting] && isDurable !== true)
       throw new EngineRefused(
-        `The engine at ${name} runs with ${setting}=off, so a power cut can destroy acknowledged writes. ` +
-          `Set ${setting}=on in its postgresql.conf and reload it, or ENGINE_DURABLE=yes if your ` +
-          'provider keeps commits by other means.',
+        `The database at ${name} runs with ${setting}=off, so a power cut can destroy ` +
+          `acknowledged writes. Set ${setting}=on in its postgresql.conf and reload it, or ` +
+          'ENGINE_DURABLE=yes if your provider makes commits durable by other means.',
       );
 }
 
@@ -104,8 +105,9 @@ async function refusePooler(
   const [own, , other] = pids;
   if (own !== other && pids.join() === [own, own, other, other, own, other].join()) return;
   throw new EngineRefused(
-    `The engine at ${host.name} is behind a pooler in transaction mode, which does not keep a connection's settings. ` +
-      "Give ENGINE the database's direct address, or that of a pooler in session mode.",
+    `The database at ${host.name} is behind a pooler in transaction mode, which does not ` +
+      "keep a connection's settings. Give ENGINE the database's direct address, or that of a " +
+      'pooler in session mode.',
   );
 }
 
@@ -113,8 +115,8 @@ async function refuseNewer(connection: PostgresConnection): Promise<void> {
   const [row] = await connection.query<{ schema_version: number }>(READ_SCHEMA);
   if (row !== undefined && row.schema_version > SCHEMA_VERSION)
     throw new EngineRefused(
-      `The engine holds the tables of a newer release (schema ${row.schema_version}; this release knows ${SCHEMA_VERSION}). ` +
-        'Upgrade Stormglass on this machine.',
+      `The database holds the tables of a newer release (schema ${row.schema_version}; this ` +
+        `release knows ${SCHEMA_VERSION}). Upgrade Stormglass on this machine.`,
     );
 }
 
@@ -207,11 +209,13 @@ function refusalOf(target: PostgresTarget, causes: readonly unknown[]): EngineRe
         'Some providers set default_transaction_read_only when a disk is nearly full: make room, and turn it off.';
     const remedy = remedyOf(error, target);
     if (remedy !== undefined)
-      return new EngineRefused(`The engine at ${name} cannot be used: ${error.message}. ${remedy}`);
+      return new EngineRefused(
+        `The database at ${name} cannot be used: ${error.message}. ${remedy}`,
+      );
     findings.push(`${name}: ${error.message}`);
   }
   return new NoPrimary(
-    `No host of ENGINE is a primary that commits (${findings.join('; ')}). ${advice}`,
+    `No host of ENGINE is a primary that can commit (${findings.join('; ')}). ${advice}`,
   );
 }
 
@@ -231,8 +235,8 @@ async function refuseRivals(first: Primary, probes: readonly Promise<Primary>[])
   if (rival === undefined) return;
   first.connection.close();
   throw new EngineRefused(
-    `Both ${first.host.name} and ${rival.host.name} take writes. ` +
-      'List only one primary and its standbys in ENGINE, and stop a primary that has been replaced.',
+    `Both ${first.host.name} and ${rival.host.name} accept writes. List only one primary and ` +
+      'its standbys in ENGINE, and stop a primary that has been replaced.',
   );
 }
 

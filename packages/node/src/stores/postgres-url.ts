@@ -87,7 +87,7 @@ function decoded(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    throw malformed('has a % that begins no percent-encoded character');
+    throw malformed('has a % that does not begin a percent-encoded character');
   }
 }
 

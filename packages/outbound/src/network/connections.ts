@@ -180,7 +180,7 @@ export class Connections {
   }
 
   async #request(exchange: Exchange): Promise<Dispatcher.ResponseData> {
-    if (this.#isClosed) throw new Error('The server stops');
+    if (this.#isClosed) throw new Error('The server is stopping');
     const { method, path, query, headers, body = null, signal } = exchange;
     // Idle connections are sockets too, so with many of them each is closed after its request.
     const isCrowded = Math.max(this.#sockets, this.#inProgress) > this.#requestsMax / 2;

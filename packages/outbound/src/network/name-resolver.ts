@@ -69,7 +69,7 @@ export class NameResolver {
     const late = Promise.withResolvers<never>();
     const aborter = new AbortController();
     const cancel = this.#timers.after(DEADLINE_MS, () => {
-      const message = `No name server has answered for ${name} within ${DEADLINE_MS / 1_000} s.`;
+      const message = `No name server answered for ${name} within ${DEADLINE_MS / 1_000} s.`;
       late.reject(new FetchError('fetch-failed', message));
     });
     try {
@@ -108,7 +108,7 @@ export class NameResolver {
     const addresses = found.flat();
     const isSilent = ends?.some((end) => end.status === 'rejected' && isUnanswered(end.reason));
     if (addresses.length === 0 && isSilent === true)
-      throw new FetchError('fetch-failed', `No name server has answered for ${name}.`);
+      throw new FetchError('fetch-failed', `No name server answered for ${name}.`);
     return addresses;
   }
 }

@@ -26,7 +26,7 @@ const QUICK_BYTES_MAX = 512 * 1024;
 const MESSAGES: Readonly<Record<Exclude<BodyRefusal, 'too-large'>, string>> = {
   'cut-off': 'The response was cut off.',
   'too-slow': 'The response came too slowly while other large responses waited for its memory.',
-  'no-room': 'The response has waited two minutes behind other large ones.',
+  'no-room': 'The response waited two minutes behind other large responses.',
 };
 
 type Decompress = (bytes: Buffer, options: { maxOutputLength: number }) => Promise<Buffer>;

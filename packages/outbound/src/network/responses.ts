@@ -58,7 +58,7 @@ function ofDecompressed(incoming: Incoming, read: Buffer, secrets: RequestSecret
     if (secrets.hidesAny && staysCompressed(value))
       throw new FetchError(
         'fetch-failed',
-        "The server cannot undo the response's Content-Encoding to search it for secrets.",
+        "The server cannot decode the response's Content-Encoding to search it for secrets.",
       );
     const remaining = remainingCodings(value).join(', ');
     return remaining === '' ? [] : [[name, secrets.hide(remaining, { ignoresCase: true })]];

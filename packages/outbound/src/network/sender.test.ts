@@ -412,7 +412,7 @@ test('a verbatim response of any type streams, and no secret is replaced in its 
   };
   expect(await readAfter(Buffer.from(VALUE))).toBe(`1 ${PAY}`);
   const binary = Buffer.concat([Buffer.of(0xff), Buffer.from(`${VALUE} `)]);
-  expect(await readAfter(binary)).toMatch(/^1 The response has the value.*would damage/u);
+  expect(await readAfter(binary)).toMatch(/^1 The response contains the value.*would damage/u);
 });
 
 test('the sender states what has become of a request, by its first hop that decides', async () => {

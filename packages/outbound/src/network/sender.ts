@@ -267,7 +267,7 @@ export class Sender {
     const { method, url, written = { path: url.pathname, query: url.search }, headers, body } = hop;
     const { hosts, secrets, signal } = sending;
     const target = targetOf(url);
-    if (target === undefined) throw failed('Only URLs of http: and https: can be fetched.');
+    if (target === undefined) throw failed('Only http: and https: URLs can be fetched.');
     if (!isListed(hosts, target)) {
       const message =
         `${entryOf(target)} is not an outbound host. The owner can add it in the studio's settings, ` +

@@ -20,8 +20,9 @@ const finders = new WeakMap<OpenSecret, ValueFinder>();
 const cannotHide = (name: string, why: string): FetchError =>
   new FetchError(
     'fetch-failed',
-    `The response has the value of the secret ${name}, ${why}, so it is neither hidden nor passed on. ` +
-      `Store a longer value, or let functions read it: stormglass secret set ${name} --readable.`,
+    `The response contains the value of the secret ${name}, ${why}, so it is neither hidden ` +
+      'nor passed on. Store a longer value, or let functions read it: stormglass secret set ' +
+      `${name} --readable.`,
   );
 
 export class RequestSecrets {
@@ -55,7 +56,7 @@ export class RequestSecrets {
       const target = whole === null ? undefined : targetOf(whole);
       // What follows the placeholder must not turn the value into a part of another host's name.
       if (own === null || target === undefined || whole?.origin !== own.origin)
-        throw new FetchError('fetch-failed', `The secret ${name} is not a whole URL.`);
+        throw new FetchError('fetch-failed', `The secret ${name} is not an absolute URL.`);
       this.#valueFor(name, target);
       const path = own.pathname + own.search;
       if (isDistinct(path)) this.#derive(name, path.slice(1), placeholder);
@@ -169,7 +170,9 @@ export class RequestSecrets {
   #valueFor(name: string, target: Target): string {
     const secret = this.#secrets.find((candidate) => candidate.name === name);
     if (secret !== undefined && !isListed(secret.hosts, target)) {
-      const message = `The secret ${name} may not be sent to ${entryOf(target)}. Add that to the secret's hosts.`;
+      const message =
+        `The secret ${name} may not be sent to ${entryOf(target)}. Add that host to the ` +
+        "secret's hosts.";
       throw new FetchError('secret-not-allowed', message);
     }
     this.#sent.add(name);

@@ -99,7 +99,7 @@ export class ServerOutbound implements Outbound {
       if (error instanceof FetchError)
         return { ok: false, code: error.code, message: error.message };
       this.#deps.onBug(error);
-      return failed('The server made a mistake with this request; its log says which.');
+      return failed("An internal error occurred in this request; see the server's log.");
     }
   }
 }

@@ -20,4 +20,4 @@ export const storageTimeout = (key: Key, timeoutMs: number): Failure => ({
  * the keys that it read may have been pruned since, so its cut can no longer be checked.
  */
 export const expiredLeaseReason = (cache: CacheId): RestartReason =>
-  lostReason(`${cache} could not reach storage and let go of what this invocation had read there.`);
+  lostReason(`${cache} could not reach storage and discarded what this invocation had read there.`);

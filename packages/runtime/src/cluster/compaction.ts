@@ -28,8 +28,9 @@ export interface Compactor {
 export const GIVEN_UP: Failure = {
   type: 'unavailable',
   detail:
-    `The compaction was given up, because the cluster did not come to rest within ${COMPACTION_WAIT_MS_MAX / 1_000} s. ` +
-    'Nothing has changed. Look at the conditions in GET /api/v1/cluster, and try again.',
+    'The compaction was abandoned, because the cluster did not become idle within ' +
+    `${COMPACTION_WAIT_MS_MAX / 1_000} s. Nothing has changed. Look at the conditions in GET ` +
+    '/api/v1/cluster, and try again.',
 };
 
 export const compactedEvent = (generation: number) =>

@@ -276,8 +276,9 @@ class ClusterMachine implements Machine {
     const cause = this.#lastFailure?.message.replace(/\.$/u, '') ?? 'no answer in time';
     this.#setCondition(
       'engine-unreachable',
-      `The engine does not acknowledge this machine's writes (${cause}). Requests wait until it does. ` +
-        'Check that the database has a primary and a standby, and that this machine reaches it.',
+      `The database does not acknowledge this machine's writes (${cause}). Requests wait ` +
+        'until it does. Check that it has a primary and a standby, and that this machine can ' +
+        'reach it.',
     );
   }
 

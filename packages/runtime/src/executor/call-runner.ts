@@ -491,7 +491,7 @@ export class CallRunner {
       const { name } = call.definition;
       const isLong = outcome.isStarved !== true || local.attempt > STARVED_ATTEMPTS_MAX;
       const cause = isLong
-        ? `${name} computes for long: it gets a worker of its own.`
+        ? `${name} computes for a long time, so it gets a worker of its own.`
         : `The machine was too busy for ${name}.`;
       this.#close(call, CANCELLED, false);
       this.restart(local, call.path, call.session, lostReason(cause), isLong);

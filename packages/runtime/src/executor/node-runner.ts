@@ -112,7 +112,7 @@ export class NodeRunner {
     );
     const [conflict] = merged.conflicts;
     if (conflict !== undefined) {
-      const cause = `Two branches that meet at ${node} read ${conflict} in versions that do not go together.`;
+      const cause = `Two branches that meet at ${node} read ${conflict} in incompatible versions.`;
       this.#calls.restart(local, node, merged.session, reasonOf(merged, cause));
       return;
     }

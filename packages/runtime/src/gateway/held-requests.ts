@@ -24,7 +24,7 @@ interface Asked {
 const HELD: FetchOutcome = {
   type: 'error',
   code: 'request-held',
-  message: 'The dry run has not sent this request.',
+  message: 'The dry run did not send this request.',
 };
 
 const inTurn = <T>(all: readonly T[], earlier: number): T | undefined => all[earlier] ?? all.at(-1);

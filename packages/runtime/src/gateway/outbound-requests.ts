@@ -14,7 +14,7 @@ import { fetchFailed } from '../protocol/values/outbound.ts';
 import { RetainedCall } from './retained-call.ts';
 import { type Requester, RunRequests } from './run-requests.ts';
 
-const UNCONNECTED = fetchFailed('Nothing is sent from here.', 'not-sent');
+const UNCONNECTED = fetchFailed('Requests cannot be sent from here.', 'not-sent');
 
 export class OutboundRequests {
   readonly #ports: Ports;
@@ -181,7 +181,7 @@ export class OutboundRequests {
   ): Promise<MessageOf<'executor.linked'>['outcome']> {
     const link = await this.#service?.resumeUrl?.(space, segmentOfId(invocation).run, path);
     if (link !== undefined) return link;
-    return { failure: { type: 'unavailable', detail: 'No link can be made here.' } };
+    return { failure: { type: 'unavailable', detail: 'Links cannot be created here.' } };
   }
 
   /** Reports the wait to the call periodically, because the call may time out before the save ends. */

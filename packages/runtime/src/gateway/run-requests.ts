@@ -115,7 +115,7 @@ const inPlaceOfResponse = (
   isSafeRequest(request)
     ? undefined
     : fetchFailed(
-        `An earlier attempt has sent this ${request.method}, and ${why}.`,
+        `An earlier attempt sent this ${request.method}, and ${why}.`,
         deliveryOf(received),
       );
 
@@ -206,7 +206,7 @@ export class RunRequests {
     const known = this.#entries.get(key);
     const { limits } = this.#options;
     if (known === undefined && this.#lastOrdinal >= limits.requests) {
-      const message = `A run in this space may send ${limits.requests} requests.`;
+      const message = `A run in this space may send at most ${limits.requests} requests.`;
       return { outcome: fetchFailed(message, 'not-sent'), isReplayed: false };
     }
     const { from, request, attempt } = asked;

@@ -48,13 +48,15 @@ export function indexesToAdd(
     if (other === undefined) added.push(index);
     else if (!isSameIndex(other, index)) {
       const has = `${other.fields.join(', ')} of the prefix ${JSON.stringify(other.prefix)}`;
-      const detail = `The index ${index.name} has ${has}, and an index never changes. Use another name, or delete it first.`;
+      const detail =
+        `The index ${index.name} has ${has}, and an index cannot be changed. Use another ` +
+        'name, or delete it first.';
       return fail({ type: 'name-taken', detail });
     }
   }
   const max = indexesMaxOf(space);
   if (present.length + added.length <= max) return succeed(added);
-  const detail = `The space ${space} may have ${max} indexes. Delete one that is no longer used.`;
+  const detail = `The space ${space} may have at most ${max} indexes. Delete one that is no longer used.`;
   return fail({ type: 'space-full', limit: 'indexes', detail });
 }
 

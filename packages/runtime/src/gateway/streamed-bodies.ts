@@ -15,7 +15,8 @@ interface StreamedBody {
 }
 
 const DROPPED = fetchFailed(
-  `The run has left more than ${UNREAD_BYTES_MAX / 2 ** 20} MB of responses unread, and this one was dropped.`,
+  `The run left more than ${UNREAD_BYTES_MAX / 2 ** 20} MB of responses unread, so this ` +
+    'response was dropped.',
 );
 
 const TOO_LARGE = fetchFailed('The response is too large to be read whole.');

@@ -111,10 +111,12 @@ export function withResumeOfRound(
   if (open !== undefined) return withResume(progress, open, resume, nowMs);
   if (isPast(given, node)) return fail(alreadyResumed(node, 'its loop has ended'));
   if (early === 'refuse')
-    return fail(alreadyResumed(node, 'no round asks its question at the moment'));
+    return fail(alreadyResumed(node, 'no round is waiting for an answer at the moment'));
   if (earlyPathsIn(kept).filter((path) => sentPathOf(path) === node).length < EARLY_VALUES_MAX)
     return keeping(given, new Map(kept).set(nextEarlyPath(kept, node), resume), node);
-  const detail = `${EARLY_VALUES_MAX} values wait for the next rounds of ${node} already, and no more are kept.`;
+  const detail =
+    `${EARLY_VALUES_MAX} values are already queued for the next rounds of ${node}, which is ` +
+    'the limit.';
   return fail({ type: 'value-too-large', node, detail });
 }
 

@@ -147,8 +147,8 @@ export const keyReused = (key: string, differs: readonly string[]): Failure => (
   type: 'idempotency-key-reused',
   differs,
   detail:
-    `The key ${JSON.stringify(localName(key))} belongs to a request with other ${differs.join(', ')}. ` +
-    'Use a new key for a new request.',
+    `The key ${JSON.stringify(localName(key))} belongs to a request with different ` +
+    `${differs.join(', ')}. Use a new key for a new request.`,
 });
 
 /**
@@ -161,7 +161,7 @@ export function factOf(answer: InvocationAnswer): InvocationAnswer {
   const { invocation, consistency, attempts, durationUs, workers, commit, failure } = answer;
   const end = failure === undefined ? 'succeeded' : `failed with ${failure.type}`;
   const detail =
-    `A request with this idempotency key has already run, and has ${end}. It did not run again. ` +
+    `A request with this idempotency key has already run, and ${end}. It did not run again. ` +
     'Its answer is no longer kept.';
   return {
     ...{ invocation, consistency, attempts, durationUs, workers, commit },

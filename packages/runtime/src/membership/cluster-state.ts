@@ -175,11 +175,12 @@ export function readClusterState(view: Pick<EngineView, 'epoch' | 'state'>): Sta
   const version = z.object({ version: z.number() }).safeParse(value).data?.version ?? 0;
   const detail =
     version > STORAGE_VERSION
-      ? `A newer release has written to the engine: its data has format ${version}, and this release reads ` +
-        `up to ${STORAGE_VERSION}. Nothing was changed. Run the newer release here too, or restore the ` +
-        'database from a backup that was taken before the upgrade.'
-      : "The cluster's state in the engine is damaged. Restore the database from a backup, or give " +
-        'ENGINE an empty one.';
+      ? `A newer release has written to the database: its data has format ${version}, and ` +
+        `this release reads up to ${STORAGE_VERSION}. Nothing was changed. Run the newer ` +
+        'release here too, or restore the database from a backup that was taken before the ' +
+        'upgrade.'
+      : "The cluster's state in the database is damaged. Restore the database from a backup, " +
+        'or point ENGINE to an empty database.';
   return { status: 'unreadable', detail };
 }
 

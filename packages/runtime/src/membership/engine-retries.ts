@@ -80,9 +80,10 @@ export class EngineRetries {
       return;
     }
     this.#options.onWritesLost(
-      `The engine has lost writes: it had acknowledged batch ${atLeast} of term ${store.term} of ${store.name}, ` +
-        `and now has batch ${position.batch} of term ${position.term}. It was restored, or failed over to a ` +
-        'standby that was not synchronous. Set synchronous_standby_names, and start all machines again.',
+      `The database has lost writes: it had acknowledged batch ${atLeast} of term ` +
+        `${store.term} of ${store.name}, and now has batch ${position.batch} of term ` +
+        `${position.term}. It was restored, or failed over to a standby that was not ` +
+        'synchronous. Set synchronous_standby_names, and start all machines again.',
     );
   }
 }

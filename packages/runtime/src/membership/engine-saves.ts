@@ -180,8 +180,8 @@ export class EngineSaves {
 
   #noteShortage({ message }: EngineFailure): StoreRefusal {
     const detail =
-      `The engine's disk is full (${message}). Reads continue. Give the database more space; ` +
-      'writes then work again without a restart.';
+      `The database's disk is full (${message}). Reads continue. Give it more space; writes ` +
+      'then work again without a restart.';
     const failure: Failure = { type: 'storage-full', detail };
     this.#shortage = { failure, untilMs: this.#options.nowMs() + SHORTAGE_MS };
     return new StoreRefusal(failure);

@@ -78,5 +78,6 @@ export class EngineStalls {
 
 /** The detail of the condition `engine-unreachable`. */
 export const describeStall = ({ kind, cause }: Stall): string =>
-  `The engine takes this machine's heartbeats, but not its ${kind}s (${cause}). Requests wait for them. ` +
-  'Look for locks on the tables sg_* and for a slow disk, and check that large packets pass (MTU).';
+  `The database accepts this machine's heartbeats, but not its ${kind}s (${cause}). Requests ` +
+  'wait for them. Look for locks on the tables sg_* and for a slow disk, and check that ' +
+  'large packets get through (MTU).';

@@ -102,13 +102,13 @@ const newState = (settings: ClusterSettings, epoch: number): ClusterState => {
   };
 };
 
-const FULL = `The cluster has ${MACHINES_MAX} machines, which is the most it can have. Stop one first.`;
+const FULL = `The cluster has ${MACHINES_MAX} machines, which is the maximum. Stop a machine first.`;
 
 function whyDataIsUnfit(state: ClusterState, settings: ClusterSettings): string | undefined {
   if (state.isImporting) {
     return (
-      'An import into this engine has not finished. Wait for it, or, if it was interrupted, run ' +
-      '"stormglass cluster import" again.'
+      'An import into this database has not finished. Wait for it, or, if it was ' +
+      'interrupted, run "stormglass cluster import" again.'
     );
   }
   if ((settings.storageNodes ?? state.storageNodes) === state.storageNodes) return undefined;
@@ -124,8 +124,9 @@ function disagreementOf(state: ClusterState, settings: ClusterSettings): string 
     const remedy =
       state.protocol > PROTOCOL_VERSION
         ? "Run the cluster's release here."
-        : 'To upgrade, stop all machines and start them with this release. To upgrade without a stop, go to ' +
-          `the release with protocol ${PROTOCOL_VERSION_MIN} first, and wait until that upgrade has ended.`;
+        : 'To upgrade, stop all machines and start them with this release. To upgrade ' +
+          `without downtime, upgrade to the release with protocol ${PROTOCOL_VERSION_MIN} ` +
+          'first, and wait until that upgrade has ended.';
     return (
       `The cluster runs the release ${releases} with protocol ${state.protocol}, which this release ` +
       `(protocol ${PROTOCOL_VERSION}) cannot speak. ${remedy}`

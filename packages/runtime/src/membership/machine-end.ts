@@ -15,13 +15,14 @@ export const LEFT: MachineEnd = { reason: 'left', detail: 'This machine has left
 export const endedAfter = (leaseMs: number): MachineEnd => ({
   reason: 'ended',
   detail:
-    `The other machines have ended this one, which was silent for ${leaseMs} ms. Start it again. If ` +
-    'this recurs, check its load and its connection to the engine, or raise LEASE_MS.',
+    'The other machines removed this machine from the cluster, because it was silent for ' +
+    `${leaseMs} ms. Start it again. If this recurs, check its load and its connection to the ` +
+    'database, or raise LEASE_MS.',
 });
 
 export const WRITES_LOST: MachineEnd = {
   reason: 'writes-lost',
   detail:
-    'The engine has lost writes that it had acknowledged: it was restored, or failed over without a ' +
-    'synchronous standby. Start every machine again.',
+    'The database has lost writes that it had acknowledged: it was restored, or failed over ' +
+    'without a synchronous standby. Start every machine again.',
 };

@@ -57,7 +57,9 @@ export class OwnDelays {
     if (end.reason !== 'ended' || !isOwn) return end;
     return {
       ...end,
-      detail: `The other machines have ended this one. Start it again. ${this.#describe()}`,
+      detail:
+        'The other machines removed this machine from the cluster. Start it again. ' +
+        this.#describe(),
     };
   }
 

@@ -76,7 +76,9 @@ export class StalledMembers {
     // previous holder leave, and it would force out every machine in turn.
     const afterEndMs = nowMs - stall.lastedMs - this.#otherEndedAtMs;
     if (afterEndMs >= 0 && afterEndMs < INHERITED_MS) return undefined;
-    const detail = `This machine leaves its storage nodes to others, since ${able.id} can save. `;
+    const detail =
+      `This machine is giving up its storage nodes, because ${able.id} can still write to ` +
+      'the database. ';
     return { reason: 'cut-off', detail: detail + describeStall(stall) };
   }
 

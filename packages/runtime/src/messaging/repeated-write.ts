@@ -8,8 +8,9 @@ import type { Failure } from '@stormglass/core';
 const UNKNOWN_OUTCOME: Failure = {
   type: 'unavailable',
   detail:
-    'Storage did not answer, and the engine is full now, so this write may or may not have taken effect. ' +
-    'Free some room; send an Idempotency-Key to learn the outcome of such a write.',
+    'Storage did not answer, and the database is now full, so this write may or may not have ' +
+    'taken effect. Free some space; send an Idempotency-Key to learn the outcome of such a ' +
+    'write.',
 };
 
 export const failureOfRepeatedWrite = (failure: Failure): Failure =>

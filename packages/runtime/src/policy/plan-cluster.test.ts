@@ -46,7 +46,7 @@ test('a strict objective adds machines, unless its calls would miss it even with
   expect(plan({ ...state, objectives: [{ ...ORDERS, floorMs: 22, nowMs: 24 }] })).toMatchObject({
     wanted: 3,
     unmet: [
-      'p99 of the DAG orders is 24 ms, not 20 ms: compare computes for 17 of the 20 ms. No machine fixes that.',
+      'p99 of the DAG orders is 24 ms, not 20 ms: compare computes for 17 of the 20 ms. More machines would not help.',
     ],
   });
 });

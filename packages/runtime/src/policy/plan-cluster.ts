@@ -160,19 +160,22 @@ function decide(
   if (before === machinesMin)
     return { wanted: before, why: `${need.why} The minimum is ${counted(machinesMin)}.` };
   if (measuredMs < PEAK_WINDOW_MS)
-    return { wanted: before, why: `${need.why} No machine goes before ten minutes are measured.` };
+    return {
+      wanted: before,
+      why: `${need.why} No machine is removed until ten minutes of load have been measured.`,
+    };
   const atPeak = Math.max(need.atPeak, 1);
   if (atPeak >= before)
     return {
       wanted: before,
-      why: `${need.why} The busiest of the last ten minutes needed them all.`,
+      why: `${need.why} The peak of the last ten minutes needed all machines.`,
     };
   const kept = Math.max(atPeak, machinesMin, before - Math.ceil(before * REMOVED_SHARE_MAX));
   // Machines that were requested but never arrived need not be removed gradually.
   const wanted = Math.min(kept, Math.max(machines, atPeak, machinesMin));
   return {
     wanted,
-    why: `The busiest of the last ten minutes needed ${atPeak} of ${counted(before)}.`,
+    why: `The peak of the last ten minutes needed ${atPeak} of ${counted(before)}.`,
   };
 }
 
@@ -187,7 +190,7 @@ function unmetOf(
     need.now > wanted ? [`The load needs ${counted(need.now)}, but ${hindrance}.`] : [];
   const missed = objectives.filter(({ nowMs, limitMs }) => nowMs > limitMs);
   const causeOf = (objective: ObjectiveState): string | undefined => {
-    if (!isAttainable(objective)) return `${objective.floorCause}. No machine fixes that`;
+    if (!isAttainable(objective)) return `${objective.floorCause}. More machines would not help`;
     if (wanted > machines) return `${counted(wanted - machines)} more should fix that`;
     if (shortage.length > 0) return undefined;
     return 'calls wait although the machines have room on average, as after a burst, a change of machines or an uneven spread';

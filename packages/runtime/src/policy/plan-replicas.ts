@@ -39,7 +39,9 @@ export function planReplicas(
   if (needed > replicas)
     return {
       replicas: needed,
-      why: `It takes ${Math.round(writes)} writes a second, and is hot above ${hotKeyWrites}.`,
+      why:
+        `It receives ${Math.round(writes)} writes a second, and counts as hot above ` +
+        `${hotKeyWrites}.`,
     };
   const peak = Math.max(peakWrites, writes);
   // Hysteresis: a key near a threshold keeps its replicas until its write rate has halved, because recalling
@@ -47,6 +49,6 @@ export function planReplicas(
   if (neededAt(2 * peak) >= replicas) return undefined;
   return {
     replicas: neededAt(peak),
-    why: `It has taken at most ${Math.round(peak)} writes a second in the last minute.`,
+    why: `It received at most ${Math.round(peak)} writes a second in the last minute.`,
   };
 }

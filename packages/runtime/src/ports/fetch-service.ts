@@ -132,7 +132,8 @@ export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey
 /** The failure for an intent that is not saved because its run ended while waiting for a controller. */
 export const ENDED_BEFORE_INTENT: Failure = {
   type: 'unavailable',
-  detail: 'The run has ended before the controller could record its request, which was not sent.',
+  detail:
+    'The run ended before the controller could record its request, so the request was not sent.',
 };
 
 /** Persists the responses of one space's runs, so that they outlive this process. */

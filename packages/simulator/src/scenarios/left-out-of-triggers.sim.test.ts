@@ -90,7 +90,7 @@ test('[SCHED7] a session that is lost with its worker makes the attempt run agai
       const lost =
         level === 'causal-cut'
           ? 'The worker C1 was lost.'
-          : 'What f had seen was lost with its worker.';
+          : 'The session state of f was lost with its worker.';
       expect(causes, level).toEqual(carriesM(level) ? [lost] : []);
       expectNothingForgotten(outcome, level);
     },

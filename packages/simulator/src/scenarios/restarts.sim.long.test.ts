@@ -18,7 +18,7 @@ describe('in a world without faults', () => {
         const asked = new Map<string, string[]>();
         for (const { event } of events) {
           if (event.kind !== 'invocation.started' || event.cause === undefined) continue;
-          const [, key] = / read (\S+) in versions/u.exec(event.cause) ?? [];
+          const [, key] = / read (\S+) in incompatible versions/u.exec(event.cause) ?? [];
           if (key === undefined) continue;
           asked.set(event.invocation, [...(asked.get(event.invocation) ?? []), key]);
           conflicts += 1;

@@ -175,7 +175,7 @@ test('[FETCH7] items that update one key pay once each, though the last is the f
   });
   expect(played.paid).toEqual([1, 2, 3, 4]);
   expect(played.events.filter(({ kind }) => kind === 'log')).toMatchObject([
-    { level: 'warn', text: expect.stringContaining('"tickets" side by side') },
+    { level: 'warn', text: expect.stringContaining('"tickets" concurrently') },
   ]);
 });
 
@@ -279,7 +279,7 @@ test.each([
 ])('[FETCH7] a branch keeps its ticket over a restart if %s', async (_, dag) => {
   expect(await playOvertaking(dag)).toEqual({
     paid: [1, 2, 100, 200],
-    warnings: [expect.stringContaining('"tickets" side by side')],
+    warnings: [expect.stringContaining('"tickets" concurrently')],
   });
 });
 

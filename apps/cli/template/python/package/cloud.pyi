@@ -30,7 +30,7 @@ class Lattices:
         >>> cloud.merge("stock:tea", cloud.lattice.counter(-3))
         """
     def set(self, items: Iterable[Any]) -> Lattice:
-        """Adds items to a set; concurrent additions are united.
+        """Adds items to a set; concurrent additions are all kept.
 
         >>> cloud.merge("tags", cloud.lattice.set({"wind", "rain"}))
         """
@@ -80,9 +80,10 @@ class Cloud:
         index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None,
         order: str | None = None, limit: int | None = None, cursor: str | None = None
     ) -> dict[str, Any]:
-        """Keys and their values in the order of an index, or of their names under a prefix. where has
-        values for the leading fields, and gt, gte, lt or lte for the next. Each row is a read. A
-        page has 100 rows, or limit, at most 1,000, and a cursor if more follow.
+        """Keys and their values in the order of an index, or of their names under a prefix. The where
+        option gives values for the leading fields, and gt, gte, lt or lte for the next field. Each
+        row counts as a read. A page has 100 rows, or limit, at most 1,000, and a cursor if more
+        follow.
 
         >>> cloud.query(prefix="log:", where={"$key": {"gt": "log:2026"}}, order="desc")["rows"]
         """
@@ -91,14 +92,14 @@ class Cloud:
         index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None,
         limit: int | None = None
     ) -> int:
-        """The number of rows that a query would have, with this session’s own writes. It walks what it
-        counts, and stops at limit.
+        """Counts the rows that a query would return, including this session’s own writes. It scans
+        every row that it counts, and stops at limit.
 
         >>> cloud.count(prefix="seat:")
         """
     def put(self, key: str, value: Any, *, ttl_ms: float | None = None) -> None:
-        """Writes. Visible to this session immediately, to others when the invocation commits. With
-        ttl_ms this version is deleted after so many milliseconds.
+        """Writes a value. This session sees it immediately, and others see it when the invocation
+        commits. With ttl_ms, this version is deleted after that many milliseconds.
 
         >>> cloud.put("user:ann", {"city": "Oslo"})
         """
@@ -113,18 +114,20 @@ class Cloud:
         >>> cloud.update("visits", lambda count: count + 1, 0)
         """
     def put_if_absent(self, key: str, value: Any, *, ttl_ms: float | None = None) -> bool:
-        """Puts the value unless the key has one. Of all callers exactly one gets true, at any level.
+        """Writes the value only if the key has no value. Exactly one of the callers gets true, at any
+        level.
 
         >>> cloud.put_if_absent("name:ann", {"id": 7})
         """
     def expires_at(self, key: str) -> str | None:
-        """When the value that get returns expires, in ISO 8601; None if it does not, or is absent. It
-        is a read of the key.
+        """The expiry time of the key’s value, in ISO 8601; None if it never expires or is absent. This
+        counts as a read of the key.
 
         >>> cloud.expires_at("session:ann")
         """
     def merge(self, key: str, lattice: Lattice) -> None:
-        """Joins a lattice value into a key without reading it first. Make one with cloud.lattice.
+        """Joins a lattice value into a key without reading it first. Create the value with
+        cloud.lattice.
 
         >>> cloud.merge("following:ann", cloud.lattice.set(["ben"]))
         """
@@ -139,13 +142,13 @@ class Cloud:
         >>> cloud.flush()
         """
     def commit(self) -> None:
-        """Validates and commits all that the run has done so far, and frees its locks. After that the
-        run never runs again. Only for a function that is called alone, or the only sink of a DAG.
+        """Validates and commits everything the run has done so far, and releases its locks. After that
+        the run never restarts. Only for a function that is called alone, or the only sink of a DAG.
 
         >>> cloud.commit()
         """
     lattice: Lattices
-    """Makers of values that join by themselves.
+    """Constructors for lattice values, which merge without conflicts.
 
     >>> cloud.merge("likes", cloud.lattice.counter(1))
     """
@@ -159,23 +162,23 @@ class Cloud:
         self, name: str, values: dict[str, Any] | None = None, *,
         at: str | datetime | None = None
     ) -> str:
-        """Starts the function of this name, or else the DAG, as a run of its own, and gives its id. The
-        run starts once, and only if this call’s writes commit; with at, a time in ISO 8601, not
-        before then.
+        """Starts the function of this name, or else the DAG, as a separate run, and returns its id. The
+        run starts once, and only if this call’s writes commit. Set at to an ISO 8601 time to delay
+        the start.
 
         >>> cloud.start("remind", {"user": "ann"}, at="2040-01-01T09:00:00Z")
         """
     def resume(self, id: str | dict[str, Any], node: str, value: Any = None) -> None:
-        """Ends a wait of the run with this id or name, once, and only if this call’s writes commit. A
-        value that comes before its wait is kept. No such run, or too late, is a warning in this
-        run’s log.
+        """Resumes a wait of the run with this id or name. This happens once, and only if this call’s
+        writes commit. A value that arrives before the wait begins is kept. If the run does not exist
+        or it is too late, this run logs a warning.
 
         >>> cloud.resume(run, "paid", {"ok": True})
         """
     def cancel(self, id: str | dict[str, Any], *, failed: bool = False) -> None:
-        """Cancels the run with this id, or all with this name, only if this call’s writes commit. With
-        `failed`, also one that has failed, so that its onFailure starts. No such run, or too late,
-        is a warning in this run’s log.
+        """Cancels the run with this id, or all runs with this name, only if this call’s writes commit.
+        With `failed`, it also cancels a failed run, so that its onFailure handler starts. If the run
+        does not exist or it is too late, this run logs a warning.
 
         >>> cloud.cancel(run)
         """
@@ -198,7 +201,7 @@ class Cloud:
     """
     invocation: Invocation
     """The run and the node of this call. key is an idempotency key for other services: each node,
-    item and round has its own, and keeps it in every attempt and retry.
+    item and round has its own, which stays the same in every attempt and retry.
 
     >>> cloud.invocation.attempt
     """
@@ -213,7 +216,7 @@ class Cloud:
         >>> sender, message = cloud.recv()
         """
     def sleep(self, ms: float) -> None:
-        """Waits, within the time that the function may take.
+        """Pauses the function. The pause counts towards its timeout.
 
         >>> cloud.sleep(100)
         """

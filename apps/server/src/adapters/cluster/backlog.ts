@@ -28,10 +28,10 @@ function causeOf({ self, view, waits, isLinked, isQuiet }: Watched): string {
   const causes = [
     ...silent.map(
       ({ id }) =>
-        `${id} does not answer, and holds ${nodesOf(id).join(', ')} until its lease is over.`,
+        `${id} does not answer, and holds ${nodesOf(id).join(', ')} until its lease expires.`,
     ),
     ...stalled.map(
-      ({ id }) => `The engine does not answer ${id}: see the condition engine-unreachable.`,
+      ({ id }) => `The database does not answer ${id}: see the condition engine-unreachable.`,
     ),
     ...machines.flatMap(({ id, takingOver }) =>
       takingOver === undefined ? [] : `${id} is still taking over ${takingOver.join(', ')}.`,
@@ -39,7 +39,8 @@ function causeOf({ self, view, waits, isLinked, isQuiet }: Watched): string {
   ];
   return causes.length > 0
     ? causes.join(' ')
-    : 'The cluster takes more writes than it can save: send fewer, or give the machines or the engine more cores.';
+    : 'The cluster receives more writes than it can save: send fewer, or give the machines ' +
+        'or the database more cores.';
 }
 
 /** Watches until the returned function is called. */

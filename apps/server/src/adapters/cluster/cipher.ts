@@ -99,7 +99,7 @@ export class Cipher {
       this.#deps.dataDir === undefined ? '' : `put back DATA_DIR/${SECRETS_KEY_FILE}, or `;
     const detail =
       'The server lacks the key with which the value was encrypted. Its operator can ' +
-      `${file}set SECRETS_KEY as it was then. Otherwise store the value again.`;
+      `${file}set SECRETS_KEY to its earlier value. Otherwise store the value again.`;
     return fail({ type: 'unavailable', detail });
   }
 

@@ -95,7 +95,7 @@ export class Compactions {
     const refusal = this.#refusal();
     if (refusal !== undefined) return fail(refusal);
     await askAllMachines(cluster, PREPARE_COMPACTION, null);
-    if (this.#isOver) return fail({ type: 'unavailable', detail: 'The server stops.' });
+    if (this.#isOver) return fail({ type: 'unavailable', detail: 'The server is stopping.' });
     const result = await cluster.compactor.compact();
     if (result.ok) logger.info(result.value, 'the cluster was compacted');
     else logger.warn(result.failure.detail);

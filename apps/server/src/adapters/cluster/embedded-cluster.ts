@@ -57,7 +57,7 @@ function startClock(folder: DataFolder, machineMs: () => number, logger: Logger)
     const seconds = Math.round(Math.abs(byMs) / 1_000).toLocaleString('en');
     logger.warn(
       byMs > 0
-        ? `This machine has slept for ${seconds} s, or its clock was set ahead.`
+        ? `This machine slept for ${seconds} s, or its clock was set ahead.`
         : `This machine's clock was set back by ${seconds} s.`,
     );
   });

@@ -192,7 +192,9 @@ export function serveMachineCalls(cluster: Cluster): void {
 
 const silence = (machine: MachineId): Failure => ({
   type: 'unavailable',
-  detail: `The machine ${machine} does not answer. If it has died, the others will end it within seconds.`,
+  detail:
+    `The machine ${machine} does not answer. If it has died, the others will remove it from ` +
+    'the cluster within seconds.',
 });
 
 /** Fails as `unavailable` if the machine does not answer in time. It may have acted all the same. */

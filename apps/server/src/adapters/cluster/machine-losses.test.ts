@@ -34,8 +34,8 @@ const withFirst = (more) =>
 
 test('a lost machine is one warning, with its address, the cause and what became of its keys', () => {
   expect(warningsOf(withFirst(), viewOf([m2, m3], { s1: 'm2' }), healed, healed)).toEqual([
-    'Machine m1 at m1.test:4700 is lost. It stopped reporting to the engine: it has died, hangs, or cannot reach the engine. ' +
-      'The keys of its 2 storage nodes were away for 5.0 s or more, and are now on m2, m3. m2 is the controller now.',
+    'Machine m1 at m1.test:4700 is lost. It stopped reporting to the database: it has died, hangs, or cannot reach the database. ' +
+      'The keys of its 2 storage nodes were unavailable for 5.0 s or more, and are now on m2, m3. m2 is the controller now.',
   ]);
   expect(warningsOf(withFirst({ trouble: 'unlinked' }), healed)).toEqual([
     expect.stringContaining('could not reach other machines'),

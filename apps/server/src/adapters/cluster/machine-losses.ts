@@ -7,9 +7,9 @@ import type { Logger } from 'pino';
 import { lostBetween } from './machine-events.ts';
 
 const CAUSES = {
-  silent: 'It stopped reporting to the engine: it has died, hangs, or cannot reach the engine.',
+  silent: 'It stopped reporting to the database: it has died, hangs, or cannot reach the database.',
   unlinked: 'It could not reach other machines.',
-  stalled: 'Its saves hung while those of others went through.',
+  stalled: "Its database writes hung, while other machines' writes succeeded.",
 };
 
 interface Loss {
@@ -27,8 +27,9 @@ function warnOf({ machine, stores }: Loss, waitedMs: number, view: ClusterView, 
   const sentences = [
     `Machine ${id} at ${address} is lost. ${CAUSES[trouble]}`,
     nodes.length > 0 &&
-      `The keys of its ${nodes.length === 1 ? 'storage node' : `${nodes.length} storage nodes`} were away for ` +
-        `${(awayMs / 1_000).toFixed(1)} s or more, and are now on ${heirs}.`,
+      'The keys of its ' +
+        `${nodes.length === 1 ? 'storage node' : `${nodes.length} storage nodes`} were ` +
+        `unavailable for ${(awayMs / 1_000).toFixed(1)} s or more, and are now on ${heirs}.`,
     stores.includes(CONTROLLER) &&
       `${view.holders.get(CONTROLLER)?.machine} is the controller now.`,
   ];

@@ -13,9 +13,9 @@ const machineWith = ({ engineMs = 0, storageMs = 0, isIsolated = false, hasShare
 
 test('a machine stays ready while requests can wait for the engine, but not when it is isolated', () => {
   expect(whyAbsent(machineWith({ engineMs: 14_999, storageMs: 60_000 }))).toBeUndefined();
-  expect(whyAbsent(machineWith({ engineMs: 15_000 }))).toContain('engine');
+  expect(whyAbsent(machineWith({ engineMs: 15_000 }))).toContain('database');
   expect(whyAbsent(machineWith({ hasShare: false }))).toContain('taking over');
-  expect(whyAbsent(machineWith({ isIsolated: true }))).toContain('none of the others');
+  expect(whyAbsent(machineWith({ isIsolated: true }))).toContain('any other machine');
 });
 
 test('a long wait for storage is a condition that names its cause, unless a take-over explains it', () => {
@@ -57,8 +57,8 @@ test('a long wait for storage is a condition that names its cause, unless a take
   m2 = { takingOver: ['s2'] };
   expect(cause()).toBe('m2 is still taking over s2.');
   m2 = { trouble: 'stalled' };
-  expect(cause()).toContain('The engine does not answer m2');
+  expect(cause()).toContain('The database does not answer m2');
   [m2, isQuiet] = [{}, true];
-  expect(cause()).toBe('m2 does not answer, and holds s2 until its lease is over.');
+  expect(cause()).toBe('m2 does not answer, and holds s2 until its lease expires.');
   expect(typesAfter(500, 0)).toEqual([]);
 });

@@ -11,10 +11,11 @@ import type { Machines } from '@stormglass/control';
 export function whyAbsent(
   machines: Pick<Machines, 'isStopping' | 'isIsolated' | 'hasShare' | 'waits'>,
 ): string | undefined {
-  if (machines.isStopping()) return 'This machine is stopping. Ask another.';
-  if (machines.isIsolated()) return 'This machine reaches none of the others. Ask another.';
+  if (machines.isStopping()) return 'This machine is stopping. Use another machine.';
+  if (machines.isIsolated())
+    return 'This machine cannot reach any other machine. Use another machine.';
   if (machines.waits().engineMs >= ENGINE_STORE_TIMEOUT_MS)
-    return 'This machine cannot use the engine. Try again in a moment.';
+    return 'This machine cannot use the database. Try again in a moment.';
   return machines.hasShare()
     ? undefined
     : 'This machine is joining, and is still taking over its storage nodes. Try again in a moment.';

@@ -18,7 +18,8 @@ import { ignoreRefusal, type Store } from '@stormglass/runtime';
 import { ERA_NAME_LENGTH, type Eras } from './eras.ts';
 
 export const SECRET_REPLACED =
-  'The secret of session tokens was damaged and is replaced. Clients have to begin new sessions.';
+  'The secret of session tokens was damaged and has been replaced. Clients have to begin new ' +
+  'sessions.';
 export const SECRET_KEY = 'session-secret';
 const SECRET_BYTES = 32;
 const SIGNATURE_BYTES = 16;

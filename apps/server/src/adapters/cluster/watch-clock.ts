@@ -50,8 +50,9 @@ function faultOf({ keeper, hasEngine }: WatchedClock): string | undefined {
   const ownMs = Date.now() - keeper.sourceMs();
   if (!hasEngine || Math.abs(ownMs) <= CLOCK_OFF_MS_MIN) return undefined;
   return (
-    `This machine's clock is ${spanText(ownMs)} ${ownMs > 0 ? 'ahead of' : 'behind'} that of PostgreSQL's primary. ` +
-    "The cluster uses PostgreSQL's clock, but functions use this machine's clock. Correct whichever clock is wrong."
+    `This machine's clock is ${spanText(ownMs)} ${ownMs > 0 ? 'ahead of' : 'behind'} the ` +
+    "clock of PostgreSQL's primary. The cluster uses PostgreSQL's clock, but functions use " +
+    "this machine's clock. Correct whichever clock is wrong."
   );
 }
 

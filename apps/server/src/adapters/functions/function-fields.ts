@@ -22,10 +22,10 @@ function checkPaths(field: 'files' | 'blobs', body: FunctionBody): Failure | und
     const path = posix.normalize(file);
     if (file.length > PATH_LENGTH_MAX || /^\/|[\\\p{Cc}]|(?:^|\/)\.{0,2}$/u.test(file))
       return invalid(
-        `A key of \`${field}\` is a path from the source's folder, such as lib/money.js; ` +
-          `this is ${shown(file)}.`,
+        `A key of \`${field}\` must be a path from the source's folder, such as ` +
+          `lib/money.js; got ${shown(file)}.`,
       );
-    if (seen.has(path)) return invalid(`Two keys of \`${field}\` mean ${shown(path)}.`);
+    if (seen.has(path)) return invalid(`Two keys of \`${field}\` refer to ${shown(path)}.`);
     seen.add(path);
   }
   return undefined;
@@ -33,11 +33,13 @@ function checkPaths(field: 'files' | 'blobs', body: FunctionBody): Failure | und
 
 function checkEnv(env: FunctionBody['env'] = {}): Failure | undefined {
   if (JSON.stringify(env).length > ENV_LENGTH_MAX)
-    return invalid(`\`env\` may have ${ENV_LENGTH_MAX / 1024} KB. Put larger settings into keys.`);
+    return invalid(
+      `\`env\` may have at most ${ENV_LENGTH_MAX / 1024} KB. Put larger settings into keys.`,
+    );
   for (const [name, value] of Object.entries(env)) {
     if (typeof value !== 'string' && !NAME_PATTERN.test(value.$secret))
       return invalid(
-        `${shown(name)} of \`env\` names ${shown(value.$secret)}, which no secret can be called.`,
+        `${shown(name)} of \`env\` names ${shown(value.$secret)}, which is not a valid secret name.`,
       );
   }
   return undefined;
@@ -49,8 +51,8 @@ async function checkPackages(packages: FunctionBody['packages']): Promise<Failur
   const [name, range] = Object.entries(packages).find(([, one]) => !isRangeOrTag(one)) ?? [];
   if (name === undefined) return undefined;
   const detail =
-    `${shown(name)} of \`packages\` must be a version, a range or a tag; this is ${shown(range)}. ` +
-    'Packages come from the registry only.';
+    `${shown(name)} of \`packages\` must be a version, a range or a tag; got ` +
+    `${shown(range)}. Packages come from the registry only.`;
   return { ...invalid(detail), package: name };
 }
 
@@ -59,18 +61,20 @@ async function checkProject(project: FunctionBody['project']): Promise<Failure |
   const wrong = (await import('@stormglass/functions/packages')).findLockError(project);
   return wrong === undefined
     ? undefined
-    : invalid(`${shown(wrong)} of \`project.lock\` is not a version of a package of the registry.`);
+    : invalid(`${shown(wrong)} of \`project.lock\` is not a version of a package in the registry.`);
 }
 
 function refusalInPython({ form, files = {}, blobs = {} }: FunctionBody): Failure | undefined {
   if (Object.keys(blobs).length > BLOBS_MAX)
-    return invalid(`A function may have ${BLOBS_MAX} \`blobs\`. Pack small files into an archive.`);
+    return invalid(
+      `A function may have at most ${BLOBS_MAX} \`blobs\`. Pack small files into an archive.`,
+    );
   const paths = new Set(Object.keys({ ...files, ...blobs }).map((path) => posix.normalize(path)));
   const isInFile = (path: string): boolean =>
     path.includes('/') && (paths.has(posix.dirname(path)) || isInFile(posix.dirname(path)));
   const inner = paths.values().find(isInFile);
   if (inner !== undefined)
-    return invalid(`The folder of ${shown(inner)} is a file of the function too.`);
+    return invalid(`The folder of ${shown(inner)} is also listed as a file of the function.`);
   return isAdapted(form)
     ? invalid(`Python has the forms ports, lambda, openlambda and cloudburst, but not ${form}.`)
     : undefined;
@@ -84,7 +88,7 @@ async function refusalInJavaScript(body: FunctionBody): Promise<Failure | undefi
   if (field !== undefined) return invalid(`\`${field}\` needs "language": "python".`);
   if (memoryMb > JAVASCRIPT_MEMORY_MB_MAX)
     return invalid(
-      `\`memoryMb\` is at most ${JAVASCRIPT_MEMORY_MB_MAX}, unless the function is Python.`,
+      `\`memoryMb\` must be at most ${JAVASCRIPT_MEMORY_MB_MAX}, unless the function is Python.`,
     );
   return (await checkPackages(body.packages)) ?? checkProject(body.project);
 }
@@ -103,7 +107,8 @@ export function checkSize({
   const length = Object.values(files).reduce((sum, text) => sum + text.length, source.length);
   if (length <= SOURCE_LENGTH_MAX) return undefined;
   return invalid(
-    `The source and the files that it imports have ${Math.ceil(length / 1024)} KB, and may have ` +
-      `${SOURCE_LENGTH_MAX / 1024}. Import libraries as packages, and put data into keys.`,
+    `The source and the files that it imports have ${Math.ceil(length / 1024)} KB, and the ` +
+      `limit is ${SOURCE_LENGTH_MAX / 1024} KB. Import libraries as packages, and put data ` +
+      'into keys.',
   );
 }

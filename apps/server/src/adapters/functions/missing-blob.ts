@@ -18,8 +18,8 @@ export async function checkBlobsExist(
   const stored = sizes.value.get(blob.sha256);
   const detail =
     stored === undefined
-      ? `The server does not have the file ${file}: it was never sent, or went after an hour without use. ` +
-        'Deploy its folder, or PUT the blob first.'
-      : `The file ${file} has ${stored} bytes, and not ${blob.bytes}.`;
+      ? `The server does not have the file ${file}: it was never sent, or was removed after ` +
+        'an hour without use. Deploy its folder, or PUT the blob first.'
+      : `The file ${file} has ${stored} bytes, not ${blob.bytes}.`;
   return succeed({ type: 'invalid-request', detail, file });
 }

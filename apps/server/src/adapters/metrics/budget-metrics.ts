@@ -26,7 +26,7 @@ export function budgetMetrics(status: ClusterStatus): string {
     ),
     gauge(
       'stormglass_budget_limit',
-      'The use from which a budget refuses or forgets.',
+      'The usage at which a budget starts to refuse work or drop data.',
       budgets(({ limit }) => limit),
     ),
     gauge(
@@ -36,7 +36,7 @@ export function budgetMetrics(status: ClusterStatus): string {
     ),
     gauge(
       'stormglass_budget_kept_seconds',
-      'The age of the oldest thing in a budget that forgets.',
+      'The age of the oldest item in a budget that drops old data.',
       budgets(({ keepsMs }) => seconds(keepsMs)),
     ),
     gauge(
@@ -46,17 +46,17 @@ export function budgetMetrics(status: ClusterStatus): string {
     ),
     gauge(
       'stormglass_work_oldest_age_seconds',
-      'For how long the oldest of that work has waited.',
+      'How long the oldest pending work has waited.',
       work(({ oldestMs }) => seconds(oldestMs)),
     ),
     gauge(
       'stormglass_work_late',
-      '1 while the oldest has waited for too long.',
+      '1 while the oldest pending work has waited too long.',
       work(({ isLate = false }) => Number(isLate)),
     ),
     gauge(
       'stormglass_file_bytes',
-      "The room that functions' files and Python's packages take.",
+      "The disk space that functions' files and Python's packages take.",
       byName('kind', status.files)(({ bytes }) => bytes),
     ),
     gauge(

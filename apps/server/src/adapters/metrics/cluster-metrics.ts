@@ -28,23 +28,27 @@ export function clusterMetrics(status: ClusterStatus, acceptedWaiting: number): 
     gauge('stormglass_workers', 'Worker processes, by state.', states.samples()),
     gauge(
       'stormglass_worker_threads',
-      'Workers, by whether one call keeps their thread.',
+      'Workers, by whether one call blocks their thread.',
       threads.samples(),
     ),
     gauge(
       'stormglass_worker_failed_starts',
-      'Starts that have failed in a row.',
+      'Worker starts that have failed in a row.',
       status.failedStarts?.count ?? 0,
     ),
     gauge(
       'stormglass_invocations_running',
-      'Placed on workers, or committing.',
+      'Invocations placed on workers, or committing.',
       inProgress - waiting,
     ),
-    gauge('stormglass_invocations_waiting', "In the scheduler's queue, for a worker.", waiting),
+    gauge(
+      'stormglass_invocations_waiting',
+      "Invocations waiting for a worker in the scheduler's queue.",
+      waiting,
+    ),
     gauge(
       'stormglass_invocations_queued',
-      'Waiting for a worker or for their turn.',
+      'Invocations waiting for a worker or for their turn.',
       waiting + acceptedWaiting,
     ),
     gauge(

@@ -65,18 +65,18 @@ export class MachineMetrics implements EngineMeter {
       ),
       counter(
         'stormglass_storage_takeovers_total',
-        'Storage nodes that this machine has begun to hold.',
+        'Storage nodes that this machine has taken over.',
         this.#takeovers,
       ),
       histogram(
         'stormglass_engine_save_duration_seconds',
-        'Statements that save batches in the engine.',
+        'Statements that save batches in the database.',
         this.#saves.samples(),
       ),
-      counter('stormglass_engine_loads_total', 'Records asked of the engine.', this.#loads),
+      counter('stormglass_engine_loads_total', 'Records requested from the database.', this.#loads),
       gauge(
         'stormglass_engine_stall_seconds',
-        'For how long the engine has not acknowledged a heartbeat, a save or a read; 0 below 3 s.',
+        'How long the database has not acknowledged a heartbeat, a save or a read; 0 below 3 s.',
         engineMs / 1_000,
       ),
       gauge(

@@ -143,7 +143,11 @@ export class Metrics {
         'Attempts of the invocations that ended.',
         this.#attempts,
       ),
-      counter('stormglass_invocation_failures_total', 'By problem type.', this.#failures.samples()),
+      counter(
+        'stormglass_invocation_failures_total',
+        'Failures, by problem type.',
+        this.#failures.samples(),
+      ),
       counter(
         'stormglass_invocations_unhandled_total',
         'Failed runs of main that need attention: no handler has started, and the platform has not refused them.',
@@ -161,7 +165,7 @@ export class Metrics {
         'Synchronous calls that a hold has refused.',
         this.#refusedByHold,
       ),
-      gauge('stormglass_invocations_held', 'Accepted, and waiting for a run limit.', runs.held),
+      gauge('stormglass_invocations_held', 'Accepted runs waiting for a run limit.', runs.held),
       this.#named('dag', 'Invocations of a DAG'),
       this.#named('function', 'Invocations of a function, and of DAGs that use it'),
       counter(
@@ -171,7 +175,7 @@ export class Metrics {
       ),
       counter(
         'stormglass_worker_crashes_total',
-        'Workers that ended unasked, or were killed.',
+        'Workers that exited unexpectedly, or were killed.',
         this.#crashes,
       ),
       counter(
@@ -191,7 +195,7 @@ export class Metrics {
       ),
       counter(
         'stormglass_storage_merges_total',
-        'Writes of keys that storage nodes here have taken, as the owner or as a replica.',
+        'Writes of keys that storage nodes here have accepted, as the owner or as a replica.',
         Object.entries(merges).map(([role, count]) => [{ role }, count]),
       ),
       gauge(

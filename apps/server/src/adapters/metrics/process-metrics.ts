@@ -26,7 +26,7 @@ export async function processMetrics(): Promise<string> {
   return [
     counter('process_cpu_user_seconds_total', 'CPU time in user mode.', user / 1e6),
     counter('process_cpu_system_seconds_total', 'CPU time in the kernel.', system / 1e6),
-    counter('process_cpu_seconds_total', 'CPU time in all.', (user + system) / 1e6),
+    counter('process_cpu_seconds_total', 'Total CPU time.', (user + system) / 1e6),
     bytes === undefined
       ? ''
       : gauge('process_resident_memory_anon_bytes', 'Resident memory without mapped files.', bytes),

@@ -14,12 +14,13 @@ export function useMetrics(supervisor: Cluster['supervisor'], namesMax: number):
   return [
     counter(
       'stormglass_function_calls_total',
-      'Calls of a function that returned or failed, without repeats after a conflict and without retries.',
+      'Calls of a function that returned or failed, not counting retries or repeats after a ' +
+        'conflict.',
       samples(({ calls }) => calls),
     ),
     counter(
       'stormglass_function_attempts_total',
-      'Times that the code of a function began, for any reason.',
+      'Times that the code of a function started, for any reason.',
       samples(({ attempts }) => attempts),
     ),
     counter(
@@ -37,7 +38,7 @@ export function useMetrics(supervisor: Cluster['supervisor'], namesMax: number):
     ),
     counter(
       'stormglass_worker_cpu_seconds_total',
-      'CPU time of all worker processes, including former ones, without the processes of Python.',
+      'CPU time of all worker processes, including former ones, but not Python processes.',
       supervisor.use.cpuUs / 1e6,
     ),
     gauge(

@@ -45,7 +45,7 @@ function warningOnce(exporter: SpanExporter, logger: Logger): SpanExporter {
         if (hasFailed && !isFailing)
           logger.warn(
             { reason: result.error?.message },
-            'the OpenTelemetry collector takes no spans: check OTEL_EXPORTER_OTLP_ENDPOINT',
+            'the OpenTelemetry collector does not accept spans: check OTEL_EXPORTER_OTLP_ENDPOINT',
           );
         isFailing = hasFailed;
         onResult(result);
@@ -65,7 +65,7 @@ function makeProvider(
   if (!/^https?:\/\//iu.test(url) || !URL.canParse(url))
     return 'OTEL_EXPORTER_OTLP_ENDPOINT is not an address such as http://localhost:4318';
   if (Exporter === undefined)
-    return `OTEL_EXPORTER_OTLP_PROTOCOL is ${protocol}, and not http/protobuf or http/json`;
+    return `OTEL_EXPORTER_OTLP_PROTOCOL is ${protocol}, not http/protobuf or http/json`;
   if (sampler === undefined)
     return 'OTEL_TRACES_SAMPLER is not a standard sampler, or OTEL_TRACES_SAMPLER_ARG is not a number from 0 to 1';
   const maxQueueSize = countOf(settings.queueSpansMax, QUEUE_SPANS_DEFAULT);

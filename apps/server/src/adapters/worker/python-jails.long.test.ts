@@ -344,7 +344,7 @@ return [os.wait()[1] for _ in range(3)]`;
     process.kill(must(processes()[1], 'the fork server follows bubblewrap'), 'SIGSTOP');
     thaw();
     host.cancel(first.id);
-    expect(await second.outcome).toMatchObject(failed('unavailable', 'could not be ended'));
+    expect(await second.outcome).toMatchObject(failed('unavailable', 'could not be stopped'));
     expect(await run(definition)).toBe(1);
   });
 

@@ -96,7 +96,7 @@ test('cloud.commit() keeps what must stay under a refusal, and a request without
   const { headers } = await call(`${base}/unrecorded`, postJson({}));
   expect(await shop.warningsOf(answers[0].headers['x-invocation-id'])).toEqual([]);
   expect(await shop.warningsOf(headers['x-invocation-id'])).toEqual([
-    expect.stringContaining('has sent an unsafe request'),
+    expect.stringContaining('already sent an unsafe request'),
   ]);
 });
 

@@ -59,7 +59,10 @@ export function addressInMain<Services>(url: string, services: Services) {
   if (!path.startsWith('/')) return fail(NOTHING_HERE);
   const parts = splitPath(path).map(decodeSegment);
   if (!parts.every((part) => part !== undefined))
-    return fail({ type: 'invalid-request', detail: 'The percent-encoding of the path is broken.' });
+    return fail({
+      type: 'invalid-request',
+      detail: 'The percent-encoding of the path is invalid.',
+    });
   return succeed({ services, use: runNow, prefix: '', path, parts, queryText });
 }
 

@@ -27,8 +27,8 @@ const CREDENTIALS = ['authorization', 'x-api-key', 'cookie'];
 const OF_UNKNOWN_CALLER: Failure = {
   type: 'idempotency-key-reused',
   detail:
-    'A request with this Idempotency-Key has run before the server was upgraded. Its caller is not known, ' +
-    'so its response is not shown. Use a new key for a new request.',
+    'A request with this Idempotency-Key ran before the server was upgraded. Its caller is ' +
+    'not known, so its response is not shown. Use a new key for a new request.',
 };
 
 export const isInBody = (path: readonly string[] | undefined): boolean =>

@@ -76,7 +76,7 @@ export class EndpointsApp {
         refuse(
           response,
           'internal',
-          'The server made a mistake with this request; its log says which.',
+          "An internal error occurred in this request; see the server's log.",
         );
       } else if (error.failure.type === 'space-not-found')
         refuse(response, NOTHING_HERE.type, NOTHING_HERE.detail);

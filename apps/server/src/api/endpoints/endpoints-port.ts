@@ -33,7 +33,7 @@ const RETRY_MS = 1_000;
 
 function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
-  if (code === 'EADDRINUSE') return 'another program has it';
+  if (code === 'EADDRINUSE') return 'another program is using it';
   return code === 'EACCES' ? 'it needs more rights than this user has' : String(error);
 }
 
@@ -112,8 +112,9 @@ export class EndpointsPort implements EndpointsAccess {
     const isReachedByOthers = isWildcard(host) || (isLoopback(host) && trustedProxies.length > 0);
     if (publicUrl !== undefined || !isReachedByOthers) return undefined;
     const warning =
-      `cloud.resumeUrl has made a link to ${this.urlOf({})}, which works only on the server's own machine. ` +
-      'Set ENDPOINTS_URL to the address under which others reach the port of the endpoints.';
+      `cloud.resumeUrl created a link to ${this.urlOf({})}, which works only on the server's ` +
+      'own machine. Set ENDPOINTS_URL to the address at which others reach the endpoints ' +
+      'port.';
     if (!this.#hasWarnedOfLink) warn?.(warning);
     this.#hasWarnedOfLink = true;
     return warning;

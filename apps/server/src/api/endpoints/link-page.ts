@@ -224,13 +224,17 @@ export function savedPage(
   };
 }
 
-const ANSWERED = ['Answered', 'This is answered already.', 'The first answer counts.'] as const;
+const ANSWERED = [
+  'Answered',
+  'This has already been answered.',
+  'The first answer counts.',
+] as const;
 const ENDS = {
   request: ANSWERED,
   link: ANSWERED,
   timeout: ['Expired', 'The time to answer is over.', 'No answer came in time.'],
   cancellation: ['Cancelled', 'This was cancelled.', 'No answer is needed any more.'],
-  unknown: ['', 'This is closed.', 'It takes no answer any more.'],
+  unknown: ['', 'This is closed.', 'It no longer accepts answers.'],
 } as const;
 
 /** @param isLate an answer has just come, and does not count */
@@ -246,7 +250,7 @@ export function endedPage(
     title: prompt ?? '',
     lead:
       endedAt === undefined ? '' : leadOf('dim', mark, `${verb} on ${timeText(endedAt, nowMs)}`),
-    body: boxHtml(heading, isLate ? `${text} What you have just sent has changed nothing.` : text),
+    body: boxHtml(heading, isLate ? `${text} What you just sent changed nothing.` : text),
   };
 }
 

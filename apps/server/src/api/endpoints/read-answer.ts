@@ -215,7 +215,7 @@ function schemaErrorOf({ value, as }: Parsed, { asked, yesNo }: WaitAnswers): Fa
   const [only, second] = as === 'form' && isRecord(value) ? Object.values(value) : [];
   const isNo = only === false || (typeof only === 'string' && NO.test(only));
   return yesNo?.path.length === 0 && isNo && second === undefined
-    ? unreadable('The answer is true or false itself, without a field.')
+    ? unreadable('The answer must be just true or false, without a field.')
     : undefined;
 }
 

@@ -19,7 +19,7 @@ const NO_BODY = succeed(Buffer.alloc(0));
 
 const TOO_LARGE: Failure = {
   type: 'body-too-large',
-  detail: `A body may have ${BODY_BYTES_MAX / 1024 / 1024} MB.`,
+  detail: `A body may have at most ${BODY_BYTES_MAX / 1024 / 1024} MB.`,
 };
 
 const DECOMPRESSORS: ReadonlyMap<string, () => Transform> = new Map<string, () => Transform>([
@@ -47,7 +47,7 @@ async function receiveCompressed(
   const { req: request } = response;
   const unpacked = codings.length === 1 ? DECOMPRESSORS.get(codings.join())?.() : undefined;
   if (unpacked === undefined) {
-    const detail = 'A body may have one Content-Encoding: gzip, deflate, br or zstd.';
+    const detail = 'A body may have only one Content-Encoding: gzip, deflate, br or zstd.';
     return fail({ type: 'unsupported-media-type', detail });
   }
   const chunks = await receiveRequest(request.pipe(unpacked), response, limit);
@@ -56,7 +56,7 @@ async function receiveCompressed(
   unpacked.destroy();
   drain(request);
   if (isBroken) {
-    const detail = `The body is not ${codings.join()}, its Content-Encoding, or is cut off.`;
+    const detail = `The body does not match its Content-Encoding, ${codings.join()}, or is truncated.`;
     return fail({ type: 'invalid-request', detail });
   }
   if (!chunks.ok) return chunks;

@@ -24,7 +24,9 @@ const COOKIES_MAX = 100;
 
 const PLACEHOLDER_SENT: Failure = {
   type: 'invalid-request',
-  detail: "The request has a secret's placeholder, which does not count as its value.",
+  detail:
+    "The request contains a secret's placeholder, which is not accepted in place of the " +
+    "secret's value.",
 };
 
 function partsOfCredential(value: string) {

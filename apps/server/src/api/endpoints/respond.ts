@@ -260,9 +260,7 @@ export function respondWithRun(
   }
   if (failure !== undefined && !hasResponse(answer)) {
     const isPassing = problemTypes[failure.type].status === 503;
-    const detail = isPassing
-      ? TRY_AGAIN
-      : `The run ${invocation} has failed. Its history says why.`;
+    const detail = isPassing ? TRY_AGAIN : `The run ${invocation} failed. Its history says why.`;
     refuse(response, failure.type, detail, { status: isPassing ? 503 : 500, invocation });
     return;
   }

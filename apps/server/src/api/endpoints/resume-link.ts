@@ -47,7 +47,7 @@ interface Visit extends LinkDependencies {
 const ALLOW = ['GET', 'HEAD', 'POST'];
 
 const NO_SUCH_LINK = noticePage(
-  'This link leads nowhere.',
+  'This link is not valid.',
   'Perhaps only a part of it was copied. Please open it again from the message.',
 );
 const TRY_AGAIN = noticePage('This cannot be done at the moment.', 'Please try again in a minute.');

@@ -19,7 +19,7 @@ interface Caller {
   readonly timers: Pick<Timers, 'after'>;
 }
 
-const NO_ANSWER: Failure = { type: 'internal', detail: 'The run has left no answer.' };
+const NO_ANSWER: Failure = { type: 'internal', detail: 'The run produced no response.' };
 
 /** A repeat of a request with an idempotency key needs a stored answer, so that is never sent in chunks. */
 function modeOf(

@@ -18,7 +18,7 @@ const CONNECTIONS_MAX = 10_000;
 
 const MACHINE_FULL: Failure = {
   type: 'overloaded',
-  detail: 'This machine holds as many connections that watch keys as it may. Try again later.',
+  detail: 'This machine has reached its limit of connections that watch keys. Try again later.',
 };
 
 interface Watch {

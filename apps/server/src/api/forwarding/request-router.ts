@@ -27,11 +27,12 @@ const CONTROLLER_WAIT_MS = 10_000;
 const CLOSED_MS_MAX = 6_000;
 
 const NO_LEASE =
-  'This machine cannot reach the engine. Nothing of this request has taken effect; try again in a moment.';
+  'This machine cannot reach the database. This request had no effect; try again in a moment.';
 const NO_CONTROLLER =
-  'The controller is moving to another machine. Nothing of this request has taken effect; try again in a moment.';
+  'The controller is moving to another machine. This request had no effect; try again in a moment.';
 const CONTROLLER_GONE =
-  'The controller went away while it had this request, which may have taken effect. Try again in a moment.';
+  'The controller became unavailable while it was handling this request, which may have ' +
+  'taken effect. Try again in a moment.';
 
 export interface RequestRouterOptions {
   readonly server: Server;

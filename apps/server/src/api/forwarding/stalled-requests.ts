@@ -10,8 +10,8 @@ import { problemFor } from '../../http/problem-document.ts';
 const LOOKS_PER_WAIT = 60;
 
 const IN_DOUBT =
-  'Storage has not answered this machine in time, and this request may still take effect. GET /readyz ' +
-  'names the cause. Try again in a moment, with the same Idempotency-Key.';
+  'Storage did not answer this machine in time, and this request may still take effect. GET ' +
+  '/readyz names the cause. Try again in a moment, with the same Idempotency-Key.';
 
 interface Watched {
   readonly response: ServerResponse;

@@ -198,7 +198,10 @@ class LiveConnection {
     const json = parse(text);
     if (json === undefined) {
       this.#refuse(
-        problemFor('malformed-json', 'A frame is one JSON object, such as {"type":"subscribe"}.'),
+        problemFor(
+          'malformed-json',
+          'A frame must be one JSON object, such as {"type":"subscribe"}.',
+        ),
       );
       return;
     }

@@ -28,18 +28,18 @@ export class UnreadableBody extends Error {
 export function mediaTypeDetail({ headers, routeOptions }: FastifyRequest): string {
   const came = headers['content-type'] ?? 'no content type';
   if (routeOptions.config.takesBytes === true)
-    return `Send the file as application/octet-stream; this one came as ${came}.`;
+    return `Send the file as application/octet-stream; got ${came}.`;
   if (routeOptions.config.takesMarkdown === true) {
-    return `Send the file as text/markdown; this one came as ${came}.`;
+    return `Send the file as text/markdown; got ${came}.`;
   }
   const source = routeOptions.config.takesSource === true ? ', or a source as text/javascript' : '';
-  return `A body is application/json or application/msgpack${source}; this one came as ${came}.`;
+  return `A body must be application/json or application/msgpack${source}; got ${came}.`;
 }
 
 export function bodyTooLarge({ headers }: FastifyRequest): Failure {
   const bytes = Number(headers['content-length']);
-  const came = Number.isFinite(bytes) ? `this one has ${(bytes / MEGABYTE).toFixed(1)} MB` : '';
-  const limit = `A body may have ${BODY_BYTES_MAX / MEGABYTE} MB`;
+  const came = Number.isFinite(bytes) ? `this body has ${(bytes / MEGABYTE).toFixed(1)} MB` : '';
+  const limit = `A body may have at most ${BODY_BYTES_MAX / MEGABYTE} MB`;
   const remedy = 'PUT large values into keys in parts, and pass {"$ref": key}.';
   return { type: 'body-too-large', detail: `${limit}${came && `, ${came}`}. ${remedy}` };
 }
@@ -65,7 +65,7 @@ function problemOfError(error: FastifyError | UnreadableBody, request: FastifyRe
   }
   request.log.error({ err: error, method: request.method, route: request.routeOptions.url }, 'bug');
   const detail =
-    'The server made a mistake with this request; its log says which. Please report it.';
+    "An internal error occurred in this request; see the server's log. Please report it.";
   return problemFor('internal', detail);
 }
 
@@ -109,11 +109,11 @@ function problemOfClientError(code: string | undefined): Problem {
     case 'ERR_HTTP_REQUEST_TIMEOUT':
       return problemFor(
         'request-timeout',
-        'The rest of the request did not come. Check its Content-Length.',
+        'The rest of the request did not arrive. Check its Content-Length.',
       );
     case 'HPE_HEADER_OVERFLOW': {
       const detail =
-        'The headers of the request are too large. A session token belongs into the body.';
+        'The headers of the request are too large. A session token belongs in the body.';
       return problemFor('invalid-request', detail, { status: 431 });
     }
     case 'HPE_INVALID_EOF_STATE':

@@ -145,7 +145,7 @@ function unauthorizedProblem(headers: IncomingHttpHeaders, { tokens }: SignIns):
           'The tokens have not reached this machine yet. Try again in a moment.',
         );
   const what =
-    bearerOf(headers) === undefined ? 'has none' : 'has another, perhaps that of a proxy';
+    bearerOf(headers) === undefined ? 'has none' : 'has a different one, perhaps from a proxy';
   const detail =
     `This server needs the header "Authorization: Bearer <token>"; the request ${what}. ` +
     'In a browser, open the studio and sign in.';

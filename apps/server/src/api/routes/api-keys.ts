@@ -19,10 +19,16 @@ export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly En
     tag,
     summary: 'Create an API key',
     description:
-      'It opens the HTTP endpoints of its `triggers`, its `functions` through Lambda Invoke, and nothing ' +
-      'of this API. The first one opens `ENDPOINTS_PORT`.',
+      'The key gives access to the HTTP endpoints of its `triggers` and to its `functions` ' +
+      'through Lambda Invoke, but not to this API. Creating the first key opens ' +
+      '`ENDPOINTS_PORT`.',
     body: apiKeyBody,
-    answers: { 201: { description: 'No later answer has the `secret`.', schema: apiKeyCreated } },
+    answers: {
+      201: {
+        description: 'The `secret` is returned only in this response.',
+        schema: apiKeyCreated,
+      },
+    },
     problems: ['trigger-not-found', 'unknown-function', 'unavailable'],
     handle: async ({ headers }, body) =>
       answerResult(await apiKeys.create(body), ({ key, secret }) =>
@@ -50,7 +56,7 @@ export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly En
     path: `${path}/{id}`,
     tag,
     summary: 'Revoke an API key',
-    answers: { 204: { description: 'No machine accepts it any more.' } },
+    answers: { 204: { description: 'No machine accepts the key any more.' } },
     problems: ['api-key-not-found'],
     handle: async ({ param }) => answerResult(await apiKeys.remove(param('id')), () => NO_CONTENT),
   }),

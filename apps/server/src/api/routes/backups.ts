@@ -16,8 +16,8 @@ export const backupRoute = ({ cluster: { folder, eras }, spaces }: ServerContext
     action: 'Taking a backup',
     summary: 'Take a backup of all data',
     description:
-      'It has every commit whole or not at all, and also the secrets of the server. ' +
-      '`stormglass restore FILE` brings it back.',
+      'The backup contains each commit completely or not at all, and it includes the ' +
+      "server's secrets. `stormglass restore FILE` restores it.",
     answers: { 200: { description: 'The backup, as `application/octet-stream`.' } },
     problems: ['unavailable'],
     handle: async () => {

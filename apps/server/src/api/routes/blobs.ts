@@ -59,13 +59,13 @@ function partOf(
   const invalid = (detail: string) => fail({ type: 'invalid-request', detail });
   const { upload = '', offset = '0', bytes = header('content-length') } = query;
   if (!sha256.safeParse(param('sha256')).success)
-    return invalid("A blob's address ends with its SHA-256, in 64 small hex digits.");
+    return invalid("A blob's address ends with its SHA-256, in 64 lower-case hex digits.");
   if (bytes === undefined)
-    return invalid('Say the size of the file in Content-Length, or in `bytes`.');
+    return invalid('Give the size of the file in Content-Length, or in `bytes`.');
   if (Number(bytes) > BLOB_BYTES_MAX)
     return fail({
       type: 'body-too-large',
-      detail: `A file may have 1 GB, and this has ${bytes} bytes.`,
+      detail: `A file may have at most 1 GB, and this file has ${bytes} bytes.`,
     });
   return succeed({ sha256: param('sha256'), upload, offset: Number(offset), bytes: Number(bytes) });
 }
@@ -92,11 +92,12 @@ const putBlob = (context: ServerContext): Endpoint =>
     tag,
     summary: 'Store a file of up to 1 GB under its SHA-256',
     description:
-      'A Python function names it in `blobs`, and otherwise it goes after an hour. A request may take five ' +
-      'minutes. With `upload`, `offset` and `bytes`, it is one of several parts, which are sent in order.',
+      'The file is deleted after an hour unless a Python function names it in `blobs`. A ' +
+      'request may take up to five minutes. To send the file in several parts, use `upload`, ' +
+      '`offset` and `bytes`, and send the parts in order.',
     query: partQuery,
     takesBytes: true,
-    answers: { 200: { description: 'How much of it has arrived.', schema: blobReceived } },
+    answers: { 200: { description: 'How much of the file has arrived.', schema: blobReceived } },
     problems: [
       ...problems,
       'body-too-large',
@@ -121,7 +122,7 @@ async function fetched(blobs: Blobs, name: string): Promise<Result<number>> {
   if (found !== undefined) return succeed(found.bytes);
   return fail({
     type: 'not-found',
-    detail: 'No blob has this SHA-256. One that nothing uses goes after an hour.',
+    detail: 'No blob has this SHA-256. An unused blob is deleted after an hour.',
   });
 }
 
@@ -160,7 +161,7 @@ const lookUpBlobs = (context: ServerContext): Endpoint =>
     path: '/api/v1/blob-lookups',
     tag,
     summary: 'Find out which files have to be sent',
-    description: 'The others stay for at least another hour.',
+    description: 'Files that the server already has are kept for at least another hour.',
     body: blobLookupsBody,
     answers: { 200: { description: 'The hashes that the server lacks.', schema: missingBlobs } },
     problems,

@@ -76,8 +76,8 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
     tag,
     summary: 'The functions, DAGs, triggers and indexes of the space, and the names of its secrets',
     description:
-      '`data=true` adds the keys, each with the value that a read would return. They are read one after ' +
-      'the other; only a backup is of one moment.',
+      '`data=true` adds the keys, each with the value that a read would return. They are ' +
+      'read one after the other; only a backup is a consistent snapshot.',
     query: z.object({ data: flag }),
     headers: [contractHeader],
     hasFilters: true,
@@ -116,7 +116,7 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
     tokenNeeds: 'read',
     path: '/api/v1/dags/{name}/bundle',
     tag,
-    summary: 'One DAG with all that it runs, and the arguments of its newest run',
+    summary: 'One DAG with everything that it runs, and the arguments of its newest run',
     headers: [contractHeader],
     answers: { 200: { description: 'The bundle.', schema: bundle } },
     problems: ['dag-not-found'],
@@ -160,16 +160,17 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
     tokenNeeds: 'deploy',
     path: '/api/v1/bundles',
     tag,
-    summary: 'Bring in a bundle, all or nothing',
+    summary: 'Import a bundle, all or nothing',
     description:
-      'Only `prune` deletes, and equal content makes no version. Other content needs `onConflict`, and only ' +
-      '`replace` overwrites keys. A problem names its `function`, `dag` or `trigger`. `dryRun` answers and ' +
-      'changes nothing. If a tag in `ifMatch` is not the current one, the answer is 412.',
+      'Nothing is deleted without `prune`, and unchanged content does not create a new ' +
+      'version. Different content needs `onConflict`, and only `replace` overwrites keys. A ' +
+      'problem names its `function`, `dag` or `trigger`. `dryRun` returns the result without ' +
+      'changing anything. If a tag in `ifMatch` is not current, the answer is 412.',
     query: importQuery,
     body: bundleBody,
     valuePath: ['data', EACH_ITEM, 'value'],
     ignoredFields: ['arguments'],
-    answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
+    answers: { 200: { description: 'What happened to each name.', schema: bundleImported } },
     problems: [
       'names-taken',
       'name-taken',
@@ -245,16 +246,20 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
     tag,
     summary: 'Roll back the last deploy, all or nothing',
     description:
-      'The functions, DAGs and triggers of the last bundle with `deploy` become what they were before it. ' +
-      'Their indexes are built again, if they are gone. Keys stay. `dryRun` answers and changes nothing.',
+      'The functions, DAGs and triggers of the last bundle with `deploy` return to their ' +
+      'state before that deploy. Their indexes are rebuilt if they were deleted. Keys are ' +
+      'not changed. `dryRun` returns the result without changing anything.',
     query: importQuery.extend({
       project: z
         .string()
         .max(214)
         .optional()
-        .describe('Takes the last deploy of this project. If empty, the last that named none.'),
+        .describe(
+          'Selects the last deploy of this project. If empty, selects the last deploy that ' +
+            'named no project.',
+        ),
     }),
-    answers: { 200: { description: 'What became of each name.', schema: bundleImported } },
+    answers: { 200: { description: 'What happened to each name.', schema: bundleImported } },
     problems: [
       'version-not-found',
       'index-building',
@@ -282,8 +287,8 @@ const projectsRoute = ({ bundles }: ServerContext): Endpoint =>
     tag,
     summary: 'The projects that have deployed the functions, DAGs and triggers of the space',
     description:
-      'Each has the names that it has deployed last. An `exclusive` one also has those that it shares with ' +
-      'another project.',
+      'Each project lists the names that it was the last to deploy. An `exclusive` project ' +
+      'also lists the names that it shares with another project.',
     answers: { 200: { description: 'Sorted by name.', schema: projectList } },
     problems: ['unavailable'],
     handle: async () => json(200, { projects: await bundles.projects() }),

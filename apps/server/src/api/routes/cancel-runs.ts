@@ -97,11 +97,14 @@ export const cancelRunsRoute = (context: ServerContext): Endpoint =>
     tag: 'Invocations',
     summary: 'Cancel many invocations in one step',
     description:
-      'None of them begins meanwhile. Only `ids` takes the run of an `onFailure`. ' +
-      'With the `status` `failed`, a failed run that is neither retried nor handled starts its `onFailure`. ' +
-      'An id that is unknown, or whose run has another `status`, is left out of the answer.',
+      'None of the runs starts while the request is processed. The run of an `onFailure` ' +
+      'handler can be cancelled only through `ids`. With the `status` `failed`, a failed run ' +
+      'that is neither retried nor handled starts its `onFailure`. An id that is unknown, or ' +
+      'whose run has another `status`, is left out of the answer.',
     body: cancellationBody,
-    answers: { 200: { description: 'The runs that it has taken.', schema: cancelledInvocations } },
+    answers: {
+      200: { description: 'The runs that were cancelled.', schema: cancelledInvocations },
+    },
     problems: ['dag-not-found', 'function-not-found'],
     handle: async ({ caller }, body) => {
       const statuses = new Set(body.status.split(',').map((one) => one.trim()));

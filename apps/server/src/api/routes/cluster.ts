@@ -81,7 +81,8 @@ const addWorker = (cluster: Cluster): Endpoint =>
     path: '/api/v1/cluster/workers',
     tag,
     summary: 'Add a worker',
-    description: 'It starts on `machine`; by default on the one with the fewest workers.',
+    description:
+      'The worker starts on `machine`, or by default on the machine with the fewest workers.',
     query: z.object({ machine: z.string().max(8).optional() }),
     answers: { 201: { description: 'It starts.', schema: workerChanged } },
     problems: ['machine-not-found', 'unavailable'],
@@ -124,9 +125,9 @@ const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
     method: 'DELETE',
     path: '/api/v1/cluster/damaged-records',
     tag,
-    summary: 'Drop the damaged records, and give up what they held',
+    summary: 'Drop the damaged records, and lose their contents',
     answers: {
-      200: { description: 'What they were.', schema: droppedRecords },
+      200: { description: 'The records that were dropped.', schema: droppedRecords },
     },
     problems: ['unavailable'],
     handle: async () => json(200, { dropped: (await catalog.dropDamaged()).map(describeStoreKey) }),
@@ -139,9 +140,10 @@ export const compactionRoute = (compactions: Compactions): Endpoint =>
     tag,
     summary: 'Remove tombstones and old entries of clocks, without a restart',
     description:
-      'New runs and writes of keys wait meanwhile. Calls that are in progress get a second, and run ' +
-      'again afterwards if they need more. Requests that overlap share one compaction.',
-    answers: { 200: { description: 'It is done.', schema: compaction } },
+      'New runs and writes of keys wait during the compaction. Calls that are in progress ' +
+      'get one second to finish, and otherwise run again afterwards. Requests that overlap ' +
+      'share one compaction.',
+    answers: { 200: { description: 'The compaction is complete.', schema: compaction } },
     problems: ['storage-full', 'unavailable'],
     handle: async () => {
       const done = await compactions.compact();
@@ -159,7 +161,7 @@ export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoi
     tag,
     summary: 'Machines, workers, storage nodes and schedulers',
     headers: [contractHeader],
-    answers: { 200: { description: 'The cluster now.', schema: clusterStatus } },
+    answers: { 200: { description: 'The current state of the cluster.', schema: clusterStatus } },
     problems: ['unavailable'],
     handle: async ({ headers }) => json(200, withReadableConditions(headers, await status())),
   });
@@ -173,7 +175,7 @@ export const clusterHistoryRoute = (history: MachineHistory): Endpoint =>
     needsLease: false,
     needs: 'follow',
     tag,
-    summary: 'The machines that came and went, and what each outage has cost the callers',
+    summary: 'The machines that joined and left, and what each outage cost the callers',
     isCompressed: true,
     answers: { 200: { description: 'Since the cluster started.', schema: clusterHistory } },
     problems: ['unavailable'],
@@ -188,8 +190,8 @@ export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
     tag,
     summary: 'The keys that the cache of a worker holds, in order, in pages',
     description:
-      'Only keys of the space are listed and counted. `contains` keeps those whose name has this in ' +
-      'it, in any case. Looking changes nothing in the cache.',
+      'Only keys of the space are listed and counted. `contains` keeps the keys whose name ' +
+      'contains this string, ignoring case. The request does not change the cache.',
     query: keyPageQuery,
     hasFilters: true,
     isCompressed: true,
@@ -207,7 +209,7 @@ export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
       if (listed === undefined)
         return refuseFailure({
           type: 'unavailable',
-          detail: `Worker ${id} does not answer: it is starting, or a call keeps its thread.`,
+          detail: `Worker ${id} does not answer: it is starting, or a call is blocking its thread.`,
         });
       const { keys, total, hasMore } = listed;
       const last = hasMore ? keys.at(-1) : undefined;
@@ -224,7 +226,7 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
       path: workerPath,
       tag,
       summary: 'Drain a worker and stop it',
-      answers: { 202: { description: 'It takes no new work.', schema: workerChanged } },
+      answers: { 202: { description: 'The worker accepts no new work.', schema: workerChanged } },
       problems: ['worker-not-found', 'unavailable'],
       handle: ({ param }) => endWorker(cluster, param('id'), 'drain'),
     }),

@@ -23,8 +23,9 @@ export const copyRoute = ({ spaces, lessons, copies, analyzeFunction }: ServerCo
     tag: 'Spaces',
     summary: 'Take a copy of a DAG or of a lesson',
     description:
-      'All or nothing, and nothing is overwritten: a name that exists gets `-2`, a key that exists stays. ' +
-      '`data` is by default true for a lesson and false for a DAG. `dryRun` answers and changes nothing.',
+      'All or nothing, and nothing is overwritten: an existing name gets the suffix `-2`, ' +
+      'and an existing key keeps its value. `data` is by default true for a lesson and false ' +
+      'for a DAG. `dryRun` returns the result without changing anything.',
     query: copyQuery,
     body: copyBody,
     answers: {

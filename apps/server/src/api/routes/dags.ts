@@ -77,8 +77,9 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
     tag,
     summary: 'Register or replace a DAG',
     description:
-      'Nodes name functions or other DAGs, and edges carry a result into a parameter. An edge with `when` ' +
-      'is taken only if that holds. A node may have `retry`, and `each` or `repeat`.',
+      'Nodes name functions or other DAGs, and edges carry a result into a parameter. An ' +
+      'edge with `when` is taken only if that condition is true. A node may have `retry`, ' +
+      'and `each` or `repeat`.',
     headers: preconditionHeaders,
     body: dagBody,
     answers: {
@@ -158,7 +159,7 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       summary: 'List the DAGs',
       headers: [contractHeader],
       isCompressed: true,
-      answers: { 200: { description: 'All of them, by name.', schema: dagList } },
+      answers: { 200: { description: 'All DAGs, sorted by name.', schema: dagList } },
       problems: [],
       handle: async ({ headers }) => {
         const details = await mapInSlices(turns, catalog.dags.all(), dagDetailOf);

@@ -116,7 +116,7 @@ test('what may still take effect is only a warning', async () => {
   );
   expect(answer).toMatchObject({
     triggerWarnings: [
-      { trigger: 'alarm', detail: expect.stringContaining('not those of the DAG flow') },
+      { trigger: 'alarm', detail: expect.stringContaining('not the runs of the DAG flow') },
     ],
     indexWarnings: [
       { index: 'i', detail: expect.stringContaining('No key under "order:" has a value at time') },

@@ -115,7 +115,8 @@ export function definitionRoutes<T extends Definition>(
       tag,
       summary: `Rename a ${NOUNS[kind]}`,
       description:
-        'Its versions and runs go along. The old name leads to it until another one takes that.',
+        'It keeps its versions and runs. The old name refers to it until another definition ' +
+        'takes that name.',
       headers: preconditionHeaders,
       body: renameBody,
       answers: { 200: { description: 'Renamed.', schema } },

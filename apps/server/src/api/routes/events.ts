@@ -18,10 +18,11 @@ export function eventRoutes(): readonly Endpoint[] {
       tag: 'Live stream',
       summary: 'The live stream (WebSocket)',
       description:
-        'Connect with a WebSocket. The server says `hello`; send a `subscribe` frame, again to change it. ' +
-        '`watch` is answered with `ended` once that invocation no longer runs, `ping` with `pong`. ' +
-        '`follow` asks for the frames of the class: `lead`, `question`, `people` and `me`. ' +
-        'Each frame is one JSON text.',
+        'Connect with a WebSocket. The server sends `hello`. Send a `subscribe` frame to ' +
+        'subscribe, and another to change the subscription. `watch` is answered with `ended` ' +
+        'once that invocation no longer runs, `ping` with `pong`. `follow` asks for the ' +
+        'frames of the class: `lead`, `question`, `people` and `me`. Each frame is one JSON ' +
+        'text.',
       frames: { up, down },
       answers: { 101: { description: 'Switched to WebSocket.' } },
       problems: ['invalid-request', 'forbidden-origin', 'forbidden-host'],

@@ -21,7 +21,7 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       summary: 'The examples that come with the server',
       headers: [contractHeader],
       answers: {
-        200: { description: 'Those that can run here, easiest first.', schema: exampleList },
+        200: { description: 'The examples that can run here, easiest first.', schema: exampleList },
       },
       problems: [],
       handle: async ({ headers }) => {
@@ -38,10 +38,11 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       tag,
       summary: 'Install an example',
       description:
-        'Registers its functions and its DAG, and writes the keys it reads. ' +
-        'What is there already stays as it is: where the DAG or a function differs, `dag` names a copy. ' +
-        'If you have keys like those of the example, its own begin with `keyPrefix`. ' +
-        'Keys of its own that were changed are listed in `changedKeys`, unless `restoreKeys` has them written again.',
+        'Registers its functions and its DAG, and writes the keys it reads. Nothing that ' +
+        'already exists is changed: if the DAG or a function differs, `dag` names a copy. If ' +
+        "you already have keys like the example's, its keys begin with `keyPrefix`. The " +
+        "example's keys that were changed are listed in `changedKeys`, unless `restoreKeys` " +
+        'is set to write them again.',
       body: exampleInstallBody,
       answers: { 200: { description: 'Installed.', schema: exampleInstalled } },
       problems: ['not-found', 'unavailable'],

@@ -13,13 +13,20 @@ export const forgetRoute = ({ forgetter }: ServerContext): Endpoint =>
     needs: 'owner',
     action: 'Forgetting',
     tag: 'Keys',
-    summary: 'Forget keys with their past, and runs',
+    summary: 'Forget keys with their history, and runs',
     description:
-      'It takes every ended run that has read or written one of the keys, with its family, its handler and the ' +
-      'runs that it has started. A failed run in To do that has not touched the keys stays, and with `own` so does ' +
-      'every run that only shares a starter. `kept` names them. It cannot be undone, and can be repeated. `dryRun` only counts.',
+      'Forgets every finished run that read or wrote one of the keys, together with its ' +
+      'retries, its handler and the runs that it started. A failed run in To do that did not ' +
+      'touch the keys is kept. With `own`, so is every run that was merely started by the ' +
+      'same run. `kept` lists them. The request cannot be undone, but is safe to repeat. ' +
+      '`dryRun` only counts.',
     body: forgetBody,
-    answers: { 200: { description: 'No answer and no later backup has them.', schema: forgotten } },
+    answers: {
+      200: {
+        description: 'The keys and runs no longer appear in any response or in later backups.',
+        schema: forgotten,
+      },
+    },
     problems: ['unavailable'],
     handle: async (_input, body) =>
       answerResult(await forgetter.forget(body), (done) => json(200, done)),

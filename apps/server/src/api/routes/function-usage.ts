@@ -17,8 +17,8 @@ export const functionUsageRoute = ({ cluster }: ServerContext): Endpoint =>
     tag: 'Functions',
     summary: 'The calls, attempts and seconds of each function',
     description:
-      'Every call counts, whether or not its run is traced, including calls in DAGs, drafts and dry runs. ' +
-      'The figures are kept in memory, so they begin again when a machine starts.',
+      'Every call counts, whether or not its run is traced, including calls in DAGs, drafts ' +
+      'and dry runs. The figures are kept in memory, so they are reset when a machine starts.',
     answers: { 200: { description: 'The totals.', schema: functionUsage } },
     problems: [],
     handle: async () => {

@@ -52,7 +52,7 @@ export function healthRoutes({
       ...OWN_REPORT,
       needs: 'nothing',
       tag,
-      summary: 'At least one worker takes work, and the data folder is in place',
+      summary: 'At least one worker accepts work, and the data folder is in place',
       headers: [contractHeader],
       answers: {
         200: {

@@ -22,7 +22,8 @@ const ofDag = z.object({
     .enum(['true', 'false'])
     .optional()
     .describe(
-      'The DAG is meant only because a function has its name. Such a request ends no hold that was made without this.',
+      'The request names the DAG only because a function has the same name. Such a request ' +
+        'does not end a hold that was made without this parameter.',
     ),
 });
 
@@ -46,8 +47,8 @@ function routesOfScope(
       tag,
       summary: `Put ${what} on hold`,
       description:
-        'No run or segment begins, and a synchronous call gets `on-hold`. Accepted runs and resumes are ' +
-        'kept, and no wait times out. Segments that are in progress finish.',
+        'No run or segment starts, and a synchronous call gets `on-hold`. Accepted runs and ' +
+        'resumes are kept, and no wait times out. Segments that are in progress finish.',
       answers: { 200: { description: 'Every machine has the hold.', schema: holdDetail } },
       problems,
       handle: async (input, given) => {
@@ -64,7 +65,7 @@ function routesOfScope(
       path: `${path}/${at}`,
       tag,
       summary: `End the hold on ${what}`,
-      description: 'Other holds stay.',
+      description: 'Other holds stay in place.',
       answers: { 204: { description: 'There is no such hold any more.' } },
       problems,
       handle: async (input, given) =>
@@ -80,7 +81,7 @@ export const holdRoutes = (context: ServerContext): readonly Endpoint[] => [
     path,
     tag,
     summary: 'List the holds, with the work that is due',
-    answers: { 200: { description: 'That of the whole space comes first.', schema: holdList } },
+    answers: { 200: { description: 'The hold on the whole space comes first.', schema: holdList } },
     problems: [],
     handle: async () => json(200, { holds: await context.detailsOfHolds(context.holds.all()) }),
   }),

@@ -128,7 +128,7 @@ test('too many wrong tries stop codes for the rest of a minute, but neither link
   for (let tries = 0; tries < WRONG_TRIES_MAX; tries += 1) {
     const path = tries % 2 === 0 ? '/sign-in' : '/sign-in/preview';
     const { detail } = await room.anonymous.json('POST', path, { secret: 'QQQQ-0000' });
-    expect(detail).toContain('Nobody here knows this code');
+    expect(detail).toContain('This code is not recognized');
   }
   vi.advanceTimersByTime(40_000);
   const refused = await room.anonymous.send('POST', '/sign-in', { secret });

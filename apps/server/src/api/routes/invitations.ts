@@ -87,7 +87,7 @@ function itemRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'DELETE',
       path: `${path}/{id}`,
       summary: 'End an invitation',
-      description: 'With `people=true`, also signs out everybody who came with it.',
+      description: 'With `people=true`, also signs out everybody who joined with it.',
       query: z.object({ people: z.enum(['true', 'false']).optional() }),
       answers: { 204: { description: 'Ended.' } },
       problems: ['invitation-not-found'],
@@ -112,8 +112,9 @@ export function invitationRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'POST',
       summary: 'Invite people',
       description:
-        'Only the owner invites to Present. Such an invitation has a long link and no code. ' +
-        "A presenter's invitation ends with their own sign-in at the latest.",
+        'Only the owner can invite people with the Present role. Such an invitation has a ' +
+        "long link and no code. A presenter's invitation ends with their own sign-in at the " +
+        'latest.',
       body: invitationBody,
       answers: { 201: { description: 'The invitation.', schema: invitationDetail } },
       problems: ['class-full'],
@@ -131,7 +132,7 @@ export function invitationRoutes(classroom: Classroom): readonly Endpoint[] {
       summary: 'List the open invitations',
       answers: {
         200: {
-          description: 'Those that the caller may make, oldest first.',
+          description: 'The invitations of the kinds that the caller may create, oldest first.',
           schema: invitationList,
         },
       },

@@ -85,7 +85,7 @@ const listQuery = pageQuery.extend({
   to: moment('23:59:59.999'),
   minMs: durationMs,
   maxMs: durationMs,
-  minWorkMs: durationMs.describe('The run took at least this long without its `waitedMs`.'),
+  minWorkMs: durationMs.describe('The run took at least this long excluding its `waitedMs`.'),
   argument: part,
   result: part,
   read: keyWithEtag,
@@ -110,15 +110,22 @@ const listQuery = pageQuery.extend({
   retried: z
     .stringbool()
     .optional()
-    .describe('Runs that have a `retriedBy`, or that have neither that nor a `supersededBy`.'),
+    .describe(
+      'If true, runs that have a `retriedBy`. If false, runs that have neither `retriedBy` ' +
+        'nor `supersededBy`.',
+    ),
   dismissed: z.stringbool().optional().describe('Runs that are `dismissed`, or that are not.'),
   restarted: z.stringbool().optional().describe('Runs with more than one attempt.'),
   stale: mark('Traced runs with a stale read.'),
   siblings: mark('Traced runs that read a register with siblings, or left one.'),
-  'lost-update': mark('Traced runs whose put of a key missed a write since their read of it.'),
-  'write-skew': mark('Traced runs that missed a write of another run, which missed one of theirs.'),
+  'lost-update': mark(
+    'Traced runs whose put of a key missed a write that happened after they read it.',
+  ),
+  'write-skew': mark(
+    'Traced runs that missed a write of another run, while that run missed one of their writes.',
+  ),
   'repeated-request': mark(
-    'Traced runs of which an abandoned attempt sent a request that the last did not repeat.',
+    'Traced runs in which an abandoned attempt sent a request that the last attempt did not repeat.',
   ),
   with: oneOf(['marks', 'summary', 'total']).describe(
     '`marks`, `summary`, `total` or several: adds these fields.',
@@ -156,10 +163,11 @@ export function invocationListRoute(context: ServerContext): Endpoint {
     tag: 'Invocations',
     summary: 'Find invocations, newest first',
     description:
-      '`argument` and `result` look for a part of the values, in any case: as JSON, as `name: value`, or ' +
-      'without quotes and escapes. `result` also looks in errors. Arguments and results of ' +
-      'more than 2,000 characters are left out; ask for their invocation. There is more as long as a ' +
-      '`cursor` comes, even after a page that is not full.',
+      '`argument` and `result` match a part of the values, ignoring case: as JSON, as `name: ' +
+      'value`, or without quotes and escapes. `result` also looks in errors. Arguments and ' +
+      'results of more than 2,000 characters are left out; get the single invocation to see ' +
+      'them. There are more results as long as the answer has a `cursor`, even after a page ' +
+      'that is not full.',
     headers: [contractHeader],
     query: listQuery,
     hasFilters: true,

@@ -70,13 +70,13 @@ async function whyUnknown({ history, cluster }: ServerContext): Promise<string> 
   const { bytesMax, forgottenUntil } = await history.status();
   const bounds = boundsOf(cluster);
   if (bytesMax === 0)
-    return `${NO_HISTORY} It knows the ${bounds?.retainedRuns ?? '10,000'} that ended last.`;
-  if (forgottenUntil === undefined) return 'GET /api/v1/invocations lists the kept ones.';
+    return `${NO_HISTORY} It remembers only the ${bounds?.retainedRuns ?? '10,000'} that ended last.`;
+  if (forgottenUntil === undefined) return 'GET /api/v1/invocations lists the runs that are kept.';
   const megabytes = bytesMax / 1024 / 1024;
   const limit = bounds === undefined ? `HISTORY_MB=${megabytes}` : `the ${megabytes} MB of a space`;
   return (
-    `The history has forgotten the runs until ${forgottenUntil} ` +
-    `to stay within ${limit}, or HISTORY_DAYS if that is set. Pinned runs go last.`
+    `The history has dropped the runs up to ${forgottenUntil} to stay within ${limit}, or ` +
+    'HISTORY_DAYS if that is set. Pinned runs are dropped last.'
   );
 }
 
@@ -160,7 +160,8 @@ function traceRoute(context: ServerContext): Endpoint {
 }
 
 const NO_REQUEST =
-  'The history does not have this request. It keeps the recent ones of traced runs, and none with PREVIEWS=off.';
+  'The history does not have this request. It keeps only recent ones, from traced runs, and ' +
+  'none with PREVIEWS=off.';
 
 function requestRoute(context: ServerContext): Endpoint {
   return queryEndpoint({
@@ -170,8 +171,8 @@ function requestRoute(context: ServerContext): Endpoint {
     tag,
     summary: 'What a `fetch` of an invocation sent',
     description:
-      '`request` and `segment` are those of the event `fetch.finished`. ' +
-      'For a request that a dry run has held, `request` is its `sendAs`.',
+      '`request` and `segment` come from the event `fetch.finished`. For a request that a ' +
+      'dry run has held, `request` is its `sendAs`.',
     query: z.object({ segment: z.coerce.number().int().min(1).optional() }),
     isForEditors: true,
     isCompressed: true,
@@ -191,7 +192,8 @@ function requestRoute(context: ServerContext): Endpoint {
 }
 
 const NO_RESPONSE =
-  'The history does not have this response. It keeps the recent ones of traced runs, up to 256 KB each.';
+  'The history does not have this response. It keeps only recent ones, from traced runs, up ' +
+  'to 256 KB each.';
 
 function responseRoute(context: ServerContext): Endpoint {
   return queryEndpoint({
@@ -199,8 +201,8 @@ function responseRoute(context: ServerContext): Endpoint {
     tokenNeeds: 'operate',
     path: `${path}/responses/{request}`,
     tag,
-    summary: 'What a `fetch` of an invocation got',
-    description: '`request` and `segment` are those of the event `fetch.finished`.',
+    summary: 'What a `fetch` of an invocation received',
+    description: '`request` and `segment` come from the event `fetch.finished`.',
     query: z.object({ segment: z.coerce.number().int().min(1).optional() }),
     isForEditors: true,
     isCompressed: true,
@@ -225,7 +227,9 @@ async function changeRun(
   { pinned, dismissed, group }: z.infer<typeof invocationPatch>,
 ): Promise<HttpAnswer> {
   if (dismissed === true && run.status !== 'failed' && run.concerns === undefined) {
-    const detail = `Only a run that has failed, or that has "needsPerson", can be dismissed, and this one is "${run.status}".`;
+    const detail =
+      'Only a run that has failed, or that has "needsPerson", can be dismissed, but this run ' +
+      `is "${run.status}".`;
     return refuse(problemFor('invalid-request', detail));
   }
   const own = [
@@ -234,7 +238,8 @@ async function changeRun(
   ];
   if (group !== undefined && own.every((member) => member.group.id !== group)) {
     const detail =
-      'The run has no entry in this "group". Its "group" and its "needsPerson" name those that it has.';
+      'The run has no entry in this "group". Its "group" and its "needsPerson" name the ' +
+      'groups that it is in.';
     return refuse(problemFor('invalid-request', detail));
   }
   if (pinned !== undefined) {
@@ -265,7 +270,9 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       tag,
       summary: 'One invocation; `wait` is a long poll for its end',
       query: statusQuery,
-      answers: { 200: { description: 'Its state now.', schema: invocationStatus } },
+      answers: {
+        200: { description: "The invocation's current state.", schema: invocationStatus },
+      },
       problems: ['invocation-not-found'],
       handle: (input, { wait = 0 }) => statusAfter(context, input, wait),
     }),
@@ -282,10 +289,15 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       summary:
         'The writes that an invocation has committed and dropped, and the requests that it has sent',
       description:
-        'Requests are counted over all attempts and retries. Where `unknown` has a sentence, an empty ' +
-        'list does not mean that there was nothing.',
+        'Requests are counted over all attempts and retries. If `unknown` gives a reason, an ' +
+        'empty list does not mean that nothing happened.',
       isCompressed: true,
-      answers: { 200: { description: 'As far as the traces tell.', schema: invocationEffects } },
+      answers: {
+        200: {
+          description: 'The writes and requests, as far as the traces show them.',
+          schema: invocationEffects,
+        },
+      },
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) =>
@@ -301,7 +313,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       path: `${path}/waits`,
       tag,
       summary: 'The open waits of an invocation with their answers, and how the others have ended',
-      answers: { 200: { description: 'Its waits now.', schema: invocationWaits } },
+      answers: { 200: { description: "The invocation's current waits.", schema: invocationWaits } },
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) =>
@@ -315,7 +327,12 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       tag,
       summary: 'The graph and the sources that an invocation ran',
       isCompressed: true,
-      answers: { 200: { description: 'As they were then.', schema: invocationProgram } },
+      answers: {
+        200: {
+          description: 'The graph and the sources as they were when it ran.',
+          schema: invocationProgram,
+        },
+      },
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) => {
@@ -328,9 +345,11 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       tokenNeeds: 'operate',
       path,
       tag,
-      summary: 'Pin an invocation, so that the history forgets it last, or dismiss one of To do',
+      summary: 'Pin an invocation, so that the history forgets it last, or dismiss it from To do',
       body: invocationPatch,
-      answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
+      answers: {
+        200: { description: "The invocation's state after the change.", schema: invocationStatus },
+      },
       problems: ['invocation-not-found'],
       handle: (input, patch) => withRun(context, input, (run) => changeRun(context, run, patch)),
     }),
@@ -340,8 +359,10 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       path,
       tag,
       summary: 'Cancel an invocation',
-      description: 'One that has ended stays as it is.',
-      answers: { 200: { description: 'Its state after that.', schema: invocationStatus } },
+      description: 'An invocation that has already ended is not changed.',
+      answers: {
+        200: { description: "The invocation's state after the change.", schema: invocationStatus },
+      },
       problems: ['invocation-not-found'],
       handle: async (input) => {
         await runs.whenDelivered(input.param('id'));

@@ -50,7 +50,8 @@ const query = z.object({
     .enum(['true', 'false', 'hold'])
     .optional()
     .describe(
-      'Nothing is committed or flushed. With `true`, `fetch` does send. With `hold`, only safe requests leave.',
+      'Nothing is committed or flushed. With `true`, `fetch` still sends requests. With ' +
+        '`hold`, only safe requests are sent.',
     ),
 });
 
@@ -227,25 +228,24 @@ const problems: readonly ProblemType[] = [
 const answers = {
   200: { description: 'It succeeded.', schema: invocationResult },
   202: {
-    description: 'It runs, with `Prefer: respond-async`; or it is suspended.',
+    description: 'The run is in progress (with `Prefer: respond-async`), or it is suspended.',
     schema: invocationAccepted,
   },
 };
 
 const description =
-  'An argument `{"$ref": key}` is read from the store before the function runs. ' +
-  'The definitions in `draft` take the place of the published ones for this run alone. ' +
-  'A call may take ten minutes, but clients give up earlier (`fetch` of Node after 300 s): send long ' +
-  'calls with `Prefer: respond-async` and ask for their `Location`. ' +
-  'Then the answer comes when it is durable that the request is accepted: ' +
-  'it runs and takes effect once, even when the server is killed and started again. Where there ' +
-  'is no capacity it waits for its turn; when too many wait, the answer is 503. ' +
-  'With `Idempotency-Key` the same request, sent again within 24 hours, is run once and answered ' +
-  'the same, failures included, unless that was a 503; a replayed result says ' +
-  '`idempotent-replayed: true`.';
+  'An argument `{"$ref": key}` is read from the store before the function runs. The ' +
+  'definitions in `draft` take the place of the published ones for this run alone. A call ' +
+  'may take ten minutes, but clients give up earlier (`fetch` of Node after 300 s): send ' +
+  'long calls with `Prefer: respond-async` and poll their `Location`. The answer then comes ' +
+  'as soon as the request is durably accepted: it runs and takes effect once, even if the ' +
+  'server is killed and started again. If there is no capacity, the run is queued; if too ' +
+  'many are queued, the answer is 503. With `Idempotency-Key` the same request, sent again ' +
+  'within 24 hours, runs once and gets the same answer, even a failure, unless that was a ' +
+  '503; a replayed result has the header `idempotent-replayed: true`.';
 
 const headers = [
-  { name: 'Prefer', description: '`respond-async`: answer 202 before it has ended.' },
+  { name: 'Prefer', description: '`respond-async`: answer 202 before the run has ended.' },
   idempotencyHeader,
   traceparentHeader,
 ];
@@ -350,8 +350,8 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
       tag: 'Invocations',
       summary: 'Start several runs of a DAG at the same moment',
       description:
-        'They are real runs with the same arguments. None commits before the others have done their work. ' +
-        'The answer comes when each has ended or waits.',
+        'They are real runs with the same arguments. None commits before the others have ' +
+        'done their work. The answer comes when every run has ended or is waiting.',
       body: concurrentInvocationsBody,
       valuePath: ['arguments', '*', '*'],
       answers: {

@@ -64,8 +64,9 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
     tag: 'Keys',
     summary: 'The whole values of many keys, in current or past versions',
     description:
-      'Changes nothing. A replaced version is found by its `etag` if the history has kept it, which it ' +
-      `does for values too long for a preview. An answer holds ${ANSWER_MB_MAX} MB.`,
+      'Changes nothing. A replaced version is found by its `etag` if the history has kept ' +
+      'it, which it does for values too long for a preview. An answer holds at most ' +
+      `${ANSWER_MB_MAX} MB.`,
     body: keyLookupsBody,
     answers: { 200: { description: 'The versions that were found.', schema: keyStates } },
     problems: ['value-too-large', 'unavailable'],

@@ -19,7 +19,7 @@ export const prefixesRoute = ({ cluster }: ServerContext): Endpoint =>
     on: 'any',
     tokenNeeds: 'read',
     tag: 'Keys',
-    summary: 'The beginnings of the keys, up to their first `:` or `/`',
+    summary: 'The prefixes of the keys, up to their first `:` or `/`',
     answers: { 200: { description: `The first ${PREFIXES_MAX}.`, schema: keyPrefixes } },
     problems: ['unavailable'],
     handle: async () => {

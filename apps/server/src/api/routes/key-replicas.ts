@@ -73,10 +73,11 @@ export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[
       ...common,
       method: 'PUT',
       tokenNeeds: 'deploy',
-      summary: 'Fix the number of the replicas of a key',
+      summary: 'Set a fixed number of replicas for a key',
       description:
-        'The number includes the owner, and holds until the key is deleted. When it answers, the replicas ' +
-        'take writes, or `why` says what keeps the value with its owner.',
+        'The number includes the owner, and applies until the key is deleted. Once the ' +
+        'request returns, the replicas accept writes, or `why` explains why the value stays ' +
+        'with its owner.',
       body: keyReplicasBody,
       handle: ({ param }, { count }) =>
         checkKey(param('key')) ??
@@ -87,7 +88,7 @@ export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[
       ...common,
       method: 'DELETE',
       tokenNeeds: 'deploy',
-      summary: 'Leave the number of the replicas of a key to the policy',
+      summary: 'Let the server choose the number of replicas for a key',
       handle: ({ param }) => checkKey(param('key')) ?? answerReplicas(cluster, param('key'), null),
     }),
   ];

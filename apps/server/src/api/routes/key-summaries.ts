@@ -77,7 +77,8 @@ export const summariesRoute = ({ cluster, history }: ServerContext): Endpoint =>
     tokenNeeds: 'read',
     tag: 'Keys',
     summary:
-      'Chosen keys as the list of keys has them, with small values and the number of kept versions',
+      'Selected keys in the same form as in the list of keys, with small values and the ' +
+      'number of kept versions',
     description: 'Changes nothing.',
     body: keySummariesBody,
     answers: { 200: { description: 'The keys that have a value.', schema: keySummaries } },

@@ -74,8 +74,8 @@ const path = '/api/v1/keys/{key...}';
 const SEARCH_MS_MAX = 500;
 
 const ONCE =
-  'With `Idempotency-Key` the same request, sent again within 24 hours, writes once and is answered ' +
-  'the same; a replayed answer says `idempotent-replayed: true`.';
+  'With `Idempotency-Key` the same request, sent again within 24 hours, writes once and gets ' +
+  'the same answer; a replayed answer has the header `idempotent-replayed: true`.';
 const ONCE_PROBLEMS = [
   'invalid-idempotency-key',
   'idempotency-key-reused',
@@ -90,7 +90,7 @@ const readQuery = z.object({
   replica: z
     .literal('any')
     .optional()
-    .describe('Waits for no replica, so the value may be 100 ms old.'),
+    .describe('Does not wait for replicas, so the value may be 100 ms old.'),
 });
 
 const expiryField = (dueMs: number | undefined): string =>
@@ -171,7 +171,7 @@ async function writeKey(
 
 export function checkKey(key: Key): HttpAnswer | undefined {
   if (isKey(key)) return undefined;
-  const message = `A key has 1 to ${KEY_LENGTH_MAX} well-formed characters, this one has ${key.length}.`;
+  const message = `A key must have 1 to ${KEY_LENGTH_MAX} well-formed characters, but this key has ${key.length}.`;
   const errors = [{ field: '/key', message }];
   return refuse(problemFor('invalid-request', `${message} Use a shorter one.`, { errors }));
 }
@@ -185,7 +185,8 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
     tag,
     summary: 'Keys with a prefix, in order, in pages',
     description:
-      '`contains` keeps those whose name has this in it, in any case; such a page may end early.',
+      '`contains` keeps the keys whose name contains this string, ignoring case; such a page ' +
+      'may end early.',
     query: listQuery,
     hasFilters: true,
     isCompressed: true,
@@ -241,7 +242,8 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     tag,
     summary: 'The versions of a key, newest first, with their writers and reads',
     description:
-      'Where a key that ends in `/history` is stored, this address reads it unless `limit` is given.',
+      'If a key whose name ends in `/history` exists, this address reads that key unless ' +
+      '`limit` is given.',
     query: pageQuery,
     answers: { 200: { description: 'One page.', schema: keyHistory } },
     problems: ['key-not-found', 'unavailable'],
@@ -281,8 +283,8 @@ function putRoute(context: ServerContext): Endpoint {
     tag,
     summary: 'Write a key',
     description:
-      'When it answers, the value is durable. With `ttlMs` this version is deleted after so many ' +
-      `milliseconds; a newer one stays. ${ONCE}`,
+      'When the request returns, the value is durable. With `ttlMs` this version is deleted ' +
+      `after that many milliseconds; a newer version is kept. ${ONCE}`,
     headers: [idempotencyHeader, ...preconditionHeaders],
     body: keyBody,
     valuePath: ['value'],

@@ -30,14 +30,14 @@ export function personalLinkRoutes({
       ...common,
       method: 'PUT',
       path,
-      summary: 'Get the own personal link',
+      summary: 'Get your personal link',
       description:
         'It signs its holder in as the caller, on any device. It stays the same until it is revoked.',
       answers: { 200: { description: 'The link.', schema: personalLinkDetail } },
       problems: ['unauthorized', 'invalid-request'],
       handle: async ({ caller, headers }) => {
         if (caller.role === 'owner')
-          return refuse(problemFor('invalid-request', 'The owner comes back with the token.'));
+          return refuse(problemFor('invalid-request', 'The owner signs in again with the token.'));
         const secret = await personalLinks.issue(signIns.find(caller.person) ?? caller);
         return privateJson(200, { link: joinLink(reachability.bestOrigin(headers), secret) });
       },
@@ -46,8 +46,8 @@ export function personalLinkRoutes({
       ...common,
       method: 'DELETE',
       path,
-      summary: 'Revoke the own personal link',
-      answers: { 204: { description: 'The link opens nothing any more.' } },
+      summary: 'Revoke your personal link',
+      answers: { 204: { description: 'The link no longer works.' } },
       handle: async ({ caller }) => {
         const person = signIns.find(caller.person);
         if (person?.linkSeed !== undefined) await personalLinks.revoke(person);
@@ -64,7 +64,7 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
       ...common,
       method: 'GET',
       tokenNeeds: 'read',
-      summary: 'Who is asking',
+      summary: 'Identify the caller',
       description: "Renews an invited person's cookie, whose `until` or role may have changed.",
       answers,
       handle: ({ caller, headers }) => {
@@ -79,7 +79,7 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
     bodyEndpoint({
       ...common,
       method: 'PATCH',
-      summary: 'Change the own name',
+      summary: 'Change your name',
       body: mePatch,
       answers,
       handle: async ({ caller }, { name }) => {

@@ -22,7 +22,7 @@ export const moveRunsRoute = (context: ServerContext): Endpoint =>
     body: moveBody,
     answers: {
       200: {
-        description: 'The runs that fit, and why the others do not.',
+        description: 'The compatible runs, and why the others are incompatible.',
         schema: movedInvocations,
       },
     },

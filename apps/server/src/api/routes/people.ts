@@ -41,7 +41,7 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'GET',
       path,
       summary: 'List the invited people who are signed in',
-      answers: { 200: { description: 'In the order in which they came.', schema: personList } },
+      answers: { 200: { description: 'In the order in which they joined.', schema: personList } },
       problems: [],
       handle: () => {
         const people = signIns.invited().filter(signIns.isValid);
@@ -56,7 +56,8 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'PATCH',
       summary: "Change a person's role or name",
       description:
-        'Applies to open live streams immediately. Only the owner gives or takes Present.',
+        'Applies to open live streams immediately. Only the owner can grant or remove the ' +
+        'Present role.',
       body: personPatch,
       answers: { 200: { description: 'Changed.', schema: personSummary } },
       problems: ['person-not-found'],

@@ -114,10 +114,10 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
     on: 'any',
     tag,
     summary: 'Declare an index',
-    description: 'It is built in the background, and never changes.',
+    description: 'The index is built in the background, and cannot be changed.',
     body: indexBody,
     answers: {
-      200: { description: 'The index was there already.', schema: indexDetail },
+      200: { description: 'The index already existed.', schema: indexDetail },
       201: { description: 'The new index.', schema: indexDetail },
     },
     problems: ['invalid-name', 'name-taken', 'unavailable'],
@@ -144,7 +144,7 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
     on: 'any',
     tag,
     summary: 'Delete an index',
-    answers: { 204: { description: 'No query finds it any more. The keys stay.' } },
+    answers: { 204: { description: 'Queries can no longer use the index. The keys are kept.' } },
     problems: ['index-not-found', 'unavailable'],
     handle: async ({ param }) => {
       const { cluster } = context;
@@ -182,7 +182,7 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
     isReadOnly: true,
     tag,
     summary: 'The number of rows of a query',
-    description: 'It walks the entries that it counts, and stops at `limit`.',
+    description: 'The query scans every entry that it counts, and stops at `limit`.',
     body: countBody,
     answers: { 200: { description: 'The count.', schema: queryCount } },
     problems: QUERY_PROBLEMS,

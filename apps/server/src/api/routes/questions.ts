@@ -67,7 +67,7 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
       method: 'PATCH',
       summary: 'Close a question, show its counts, or vote again',
       description:
-        'Opening a closed or shown question starts a new vote. The first one is kept as `before`.',
+        'Opening a closed or shown question starts a new vote. The first vote is kept as `before`.',
       body: questionPatch,
       handle: (input, { status }) =>
         withQuestion(classroom, input, (found) => questions.setStatus(found, status)),

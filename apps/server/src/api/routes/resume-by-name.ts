@@ -18,8 +18,9 @@ export const resumeByNameRoute = ({ noteRuns, invocations }: ServerContext): End
     tag: 'Invocations',
     summary: 'End a wait of the run that has a name',
     description:
-      '`name` is the value that the `runName` of the DAG has read from the arguments. Exactly one run of ' +
-      'the DAG that has not ended must have it. `node` and `value` are those of a resume by id.',
+      "`name` is the value that the DAG's `runName` read from the arguments. Exactly one " +
+      'unfinished run of the DAG must have that name. `node` and `value` are the same as ' +
+      'when resuming by id.',
     headers: [idempotencyHeader],
     body: namedResumeBody,
     valuePath: ['value'],

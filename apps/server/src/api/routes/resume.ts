@@ -60,9 +60,10 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
     tag: 'Invocations',
     summary: 'End a wait of a run with a value',
     description:
-      '`node` is the path of the wait. A value that comes before its wait is kept. The first one counts. ' +
-      'A wait with an `answer` takes only that. In a loop, a path without a round means the next round that waits. ' +
-      'With `Idempotency-Key` the same request, sent again within 24 hours, gets its 202 again.',
+      '`node` is the path of the wait. A value that arrives before its wait begins is kept. ' +
+      'The first value counts. A wait with an `answer` accepts only values that match it. In ' +
+      'a loop, a path without a round means the next round that waits. With ' +
+      '`Idempotency-Key` the same request, sent again within 24 hours, gets its 202 again.',
     headers: [idempotencyHeader],
     body: resumeBody,
     valuePath: ['value'],

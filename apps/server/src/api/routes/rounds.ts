@@ -94,8 +94,8 @@ export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly En
     path,
     summary: 'Open a round in which everybody may buy a tea',
     description:
-      'Closes the round before and waits for its runs. Installs the example Shop in the class space if it is ' +
-      'not there, and sets its stock of tea.',
+      'Closes the previous round and waits for its runs. Installs the example Shop in the ' +
+      'class space if it is not there, and sets its stock of tea.',
     body: roundBody,
     answers: { 201: stateAnswer },
     problems: ['syntax-error', 'unsupported-signature', 'space-full', 'unavailable'],
@@ -120,7 +120,7 @@ export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly En
   endpoint({
     ...common,
     method: 'GET',
-    summary: 'A round and what became of its taps',
+    summary: 'A round and what happened to its taps',
     handle: (input) => withRound(rounds, input, succeed),
   }),
   bodyEndpoint({

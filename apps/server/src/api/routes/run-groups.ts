@@ -73,7 +73,8 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       path: `${path}/{group}`,
       tag,
       summary: 'The invocations of a group, oldest first',
-      description: 'A group whose invocations are all settled is empty, like an unknown one.',
+      description:
+        'A group whose invocations are all settled is empty, and so is an unknown group.',
       query: pageQuery.extend(choice),
       isCompressed: true,
       answers: { 200: { description: 'One page.', schema: invocationList } },

@@ -51,7 +51,7 @@ test('real calls are measured immediately, and the function that no machine make
   ]);
   expect(objectives[2]?.time?.waitingMs).toBeGreaterThan(25);
   expect(objectives[2]?.time?.storingMs).toBeGreaterThan(0);
-  expect(unmet[0]).toMatch(/^p99 of the DAG d is .* No machine fixes that\.$/u);
+  expect(unmet[0]).toMatch(/^p99 of the DAG d is .* More machines would not help\.$/u);
   expect(wanted).toBe(1);
   const metrics = (await server.send('GET', '/metrics')).body;
   expect(metrics).toContain('stormglass_machines_wanted 1\n');

@@ -16,7 +16,7 @@ export const scalingRoutes = (autoscaler: Autoscaler): readonly Endpoint[] => [
     path,
     tag,
     summary: 'How many machines the cluster wants and why, and whether its objectives are met',
-    answers: { 200: { description: 'The state now.', schema: scalingStatus } },
+    answers: { 200: { description: 'The current state.', schema: scalingStatus } },
     problems: ['unavailable'],
     handle: async () => json(200, await autoscaler.status()),
   }),

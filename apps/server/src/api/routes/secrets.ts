@@ -73,10 +73,14 @@ export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly E
     action: 'Changing the outbound hosts',
     tag,
     summary: 'Replace the hosts that functions may call',
-    description: 'A loopback, private or link-local address counts only if it is listed itself.',
+    description:
+      'A loopback, private or link-local address is allowed only if it is listed explicitly.',
     body: outboundHostsBody,
     answers: {
-      200: { description: 'The list, as URLs spell its hosts.', schema: outboundHostList },
+      200: {
+        description: 'The list, with its hosts normalized as in URLs.',
+        schema: outboundHostList,
+      },
     },
     problems: [],
     handle: (_input, body) =>
@@ -164,7 +168,7 @@ export const secretRoutes = (context: ServerContext): readonly Endpoint[] => [
     path: SECRET_PATH,
     tag,
     summary: 'Delete a secret',
-    answers: { 204: { description: 'No machine uses it any more.' } },
+    answers: { 204: { description: 'No machine uses the secret any more.' } },
     problems: ['secret-not-found'],
     handle: async ({ param }) =>
       answerResult(await context.secrets.delete(param('name')), () => NO_CONTENT),

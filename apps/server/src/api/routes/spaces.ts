@@ -100,8 +100,8 @@ function checkNewSpace(caller: PersonDetail, name: string): HttpAnswer | undefin
   }
   if (isSpaceId(name)) return undefined;
   const detail =
-    'The name of a space has 1 to 64 letters, digits, _ and -, and does not start with -; ' +
-    `this one is ${shown(name)}.`;
+    'The name of a space must have 1 to 64 letters, digits, _ and -, and must not start with ' +
+    `-; got ${shown(name)}.`;
   return refuse(problemFor('invalid-name', detail));
 }
 
@@ -163,7 +163,7 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
       tokenNeeds: 'read',
       path: '/api/v1/spaces',
       summary: 'The spaces that the caller may read',
-      answers: { 200: { description: 'All of them.', schema: spaceList } },
+      answers: { 200: { description: 'All of those spaces.', schema: spaceList } },
       problems: [],
       handle: async ({ caller }) => {
         const readable = spaces

@@ -10,8 +10,8 @@ import type { ServerContext } from './server-context.ts';
 const common = { path: '/api/v1/tokens', tag: 'Signing in', action: 'Managing tokens' } as const;
 
 const NO_OWNER =
-  'This server has no token, so everybody who reaches it is its owner, and a role would protect nothing. ' +
-  'Start it with STORMGLASS_TOKEN first.';
+  'This server has no token, so everybody who can reach it is its owner, and a role would ' +
+  'protect nothing. Start it with STORMGLASS_TOKEN first.';
 
 export const tokenRoutes = ({
   signIns: { hasToken, tokens },
@@ -20,9 +20,11 @@ export const tokenRoutes = ({
     ...common,
     method: 'POST',
     summary: 'Create a named token',
-    description: 'It works as a bearer and at sign-in, for the space `main`.',
+    description: 'The token works as a bearer token and at sign-in, for the space `main`.',
     body: tokenBody,
-    answers: { 201: { description: 'No later answer has the `secret`.', schema: tokenCreated } },
+    answers: {
+      201: { description: 'The `secret` is returned only in this response.', schema: tokenCreated },
+    },
     problems: ['name-taken', 'unavailable'],
     handle: async (_input, body) =>
       hasToken
@@ -42,7 +44,7 @@ export const tokenRoutes = ({
     method: 'DELETE',
     path: `${common.path}/{name}`,
     summary: 'End a named token, with its cookies and its open connections',
-    answers: { 204: { description: 'No machine accepts it any more.' } },
+    answers: { 204: { description: 'No machine accepts the token any more.' } },
     problems: ['token-not-found'],
     handle: async ({ param }) => answerResult(await tokens.remove(param('name')), () => NO_CONTENT),
   }),

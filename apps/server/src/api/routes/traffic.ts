@@ -20,7 +20,7 @@ const trafficQuery = z.object({
     .min(1)
     .max(TRAFFIC_SECONDS_MAX)
     .default(TRAFFIC_SECONDS_DEFAULT)
-    .describe('The length of the window. Its last second is the running one.'),
+    .describe('The length of the window. Its last second is the current second.'),
 });
 
 const dagTrafficQuery = trafficQuery.extend({
@@ -44,7 +44,7 @@ const ROUTES = {
   function: {
     path: '/api/v1/functions/{name}/traffic',
     tag: 'Functions',
-    summary: 'Count the recent direct runs of a function, as those of a DAG with one node',
+    summary: 'Count the recent direct runs of a function, as if it were a DAG with one node',
   },
 } as const;
 
@@ -75,8 +75,9 @@ export const trafficOverviewRoute = ({ traffic, triggers }: ServerContext): Endp
     tag: 'Invocations',
     summary: 'Count the recent runs of every DAG, function and trigger',
     description:
-      'The window has up to 30 equal intervals, of which the last is the running one. `runs`, `failed` ' +
-      'and `p95Ms` count every run. The other figures are estimated from the `judged` runs.',
+      'The window has up to 30 equal intervals, of which the last is still in progress. ' +
+      '`runs`, `failed` and `p95Ms` count every run. The other figures are estimated from ' +
+      'the `judged` runs.',
     query: trafficQuery,
     isCompressed: true,
     answers: { 200: { description: 'The figures.', schema: trafficOverview } },

@@ -108,7 +108,7 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
     summary: 'List the triggers',
     headers: [contractHeader],
     isCompressed: true,
-    answers: { 200: { description: 'All of them, by name.', schema: triggerList } },
+    answers: { 200: { description: 'All triggers, sorted by name.', schema: triggerList } },
     problems: [],
     handle: async ({ headers }) => {
       const details = await mapInSlices(turns, context.triggers.all(), (trigger) =>

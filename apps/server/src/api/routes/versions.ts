@@ -27,7 +27,7 @@ const deletedQuery = z.object({
   deleted: z
     .string()
     .optional()
-    .describe('An `id` from `/api/v1/deleted`, for one whose name has been taken since.'),
+    .describe('An `id` from `/api/v1/deleted`, for a definition whose name has since been reused.'),
 });
 
 const isoTime = (ms: number | undefined): string | undefined =>
@@ -70,13 +70,16 @@ export const artifactRoute = ({ definitions, path, tag }: Resource<FunctionDefin
     path: `${path}/artifact`,
     tag,
     summary: 'The code that runs for a function with imports',
-    description: 'A function that imports nothing runs as it is written, and has none.',
+    description: 'A function that imports nothing runs as it is written, and has no artifact.',
     query: deletedQuery.extend({
       version: z.string().optional().describe('The newest by default.'),
     }),
     isCompressed: true,
     answers: {
-      200: { description: 'What an experiment of the Lab carries.', schema: functionArtifact },
+      200: {
+        description: 'The code in the form that a Lab experiment includes.',
+        schema: functionArtifact,
+      },
     },
     problems: ['function-not-found', 'version-not-found', 'not-found'],
     handle: ({ param }, { deleted, version }) =>
@@ -108,7 +111,8 @@ export function versionRoutes<T extends Definition>(
       tag,
       summary: `The versions of a ${NOUNS[kind]}, newest first`,
       description:
-        'Also of a deleted one. Equal versions in a row are one entry, from `firstVersion` to `version`.',
+        'Works even after a delete. Consecutive identical versions form one entry, from ' +
+        '`firstVersion` to `version`.',
       query: pageQuery.extend(deletedQuery.shape),
       answers: { 200: { description: 'One page.', schema: versionList } },
       problems: [`${kind}-not-found`],
@@ -142,7 +146,7 @@ export function versionRoutes<T extends Definition>(
       tag,
       summary: `A ${NOUNS[kind]} as it was; PUT it to restore it`,
       description:
-        'A deleted one comes back with its versions and runs if the `PUT` has this `etag`.',
+        'A deleted definition is restored with its versions and runs if the `PUT` has this `etag`.',
       query: deletedQuery,
       answers: { 200: { description: 'That version.', schema } },
       problems: [`${kind}-not-found`, 'version-not-found'],

@@ -61,7 +61,9 @@ export class LeadRegister {
     }
     // Unknown fields may nest too deeply to be written.
     if ((orUndefined(() => JSON.stringify(at).length) ?? Infinity) > PLACE_LENGTH_MAX) {
-      const detail = `A place may have ${PLACE_LENGTH_MAX} characters as JSON, because every follower gets it.`;
+      const detail =
+        `A place may have at most ${PLACE_LENGTH_MAX} characters as JSON, because every ` +
+        'follower gets it.';
       return fail({ type: 'body-too-large', detail });
     }
     this.#hadStream = this.#deps.hasStream(person);

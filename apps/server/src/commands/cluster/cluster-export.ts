@@ -70,8 +70,8 @@ function refuseUsedFolder(dataDir: string): void {
 
 const running = (which: string): CommandFailed =>
   new CommandFailed(
-    `The cluster is running: ${which}. Stop all its machines first. To save a cluster that runs, back ` +
-      'up PostgreSQL (docs/operating/backups.md).',
+    `The cluster is running: ${which}. Stop all its machines first. To save a running ` +
+      'cluster, back up PostgreSQL (docs/operating/backups.md).',
   );
 
 /** A machine that was killed stays a member, so each member has its lease in which to show life. */
@@ -81,7 +81,8 @@ async function stoppedState({ engine, report }: ExportOptions): Promise<ClusterS
     throw new CommandFailed('The database in ENGINE has no cluster. Check its name.');
   if (state.isImporting) {
     throw new CommandFailed(
-      'An import into this engine has not finished. Its data is still in the folder that was imported.',
+      'An import into this database has not finished. Its data is still in the folder that ' +
+        'was imported.',
     );
   }
   if (state.members.length === 0) return state;

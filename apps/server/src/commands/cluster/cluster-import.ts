@@ -89,8 +89,9 @@ async function copyHistories(dataDir: string, { filling, onPage }: Copying): Pro
     } catch (error) {
       if (error instanceof CommandFailed || !(error instanceof Error)) throw error;
       throw new CommandFailed(
-        `${file} cannot be read (${error.message}). It is copied into TMPDIR first, which needs the room. ` +
-          `To import without past runs, move ${join(dataDir, HISTORY_FOLDER)} away.`,
+        `${file} cannot be read (${error.message}). It is copied into TMPDIR first, which ` +
+          'must have enough space. To import without past runs, move ' +
+          `${join(dataDir, HISTORY_FOLDER)} away.`,
       );
     }
   }
@@ -187,13 +188,13 @@ export async function importFolder(options: ImportOptions): Promise<void> {
     );
   }
   report.say(
-    `The engine has the data, and ${dataDir} is as it was. Start the machines with this ENGINE and ` +
-      'another DATA_DIR.',
+    `The database now has the data, and ${dataDir} is unchanged. Start the machines with ` +
+      'this ENGINE and another DATA_DIR.',
   );
   if (sizeOf(join(dataDir, TOKEN_FILE)) > 0) {
     report.say(
-      `"npm run class" finds its token in the engine. Otherwise set STORMGLASS_TOKEN to the text of ` +
-        `${join(dataDir, TOKEN_FILE)}, so that sign-ins stay valid.`,
+      '"npm run class" finds its token in the database. Otherwise set STORMGLASS_TOKEN to ' +
+        `the text of ${join(dataDir, TOKEN_FILE)}, so that sign-ins stay valid.`,
     );
   }
 }

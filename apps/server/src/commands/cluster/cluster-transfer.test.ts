@@ -135,7 +135,7 @@ test('blobs become records of the engine, and files again', async () => {
 
 test('a folder without data, an engine without a cluster and a used folder are refused', async () => {
   const [engine, dataDir] = [memoryEngine(), newFolder()];
-  await expect(importInto(engine, dataDir)).rejects.toThrow('has no data');
+  await expect(importInto(engine, dataDir)).rejects.toThrow('has no Stormglass data');
   await expect(exportFolder({ engine, dataDir, report })).rejects.toThrow('has no cluster');
   writeFileSync(join(dataDir, 'notes.txt'), '');
   await expect(exportFolder({ engine, dataDir, report })).rejects.toThrow('not an empty folder');

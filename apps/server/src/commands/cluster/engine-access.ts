@@ -29,10 +29,13 @@ export async function untilAnswered<T>(statement: () => Promise<T>): Promise<T> 
     } catch (error) {
       if (!(error instanceof EngineFailure)) throw error;
       if (error.outcome === 'full')
-        throw new CommandFailed('The engine has no room. Make room, and run the command again.');
+        throw new CommandFailed(
+          'The database is full. Free some space, and run the command again.',
+        );
       if (performance.now() > endMs) {
         throw new CommandFailed(
-          `The engine does not answer (${error.message}). Run the command again when it has a primary.`,
+          `The database does not answer (${error.message}). Run the command again when it ` +
+            'has a primary.',
         );
       }
       await delay(RETRY_MS);

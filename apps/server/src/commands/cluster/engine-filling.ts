@@ -28,8 +28,8 @@ const STATEMENT = { bytes: 4 * 1024 * 1024, entries: 5_000 };
 
 const overtaken = (): CommandFailed =>
   new CommandFailed(
-    'Another import or a machine has changed the engine meanwhile, or it has lost writes in a ' +
-      'failover. Let one import at a time use it, and run this one again.',
+    'Another import or a machine changed the database during the import, or the database ' +
+      'lost writes in a failover. Run only one import at a time, and run this import again.',
   );
 
 export interface FillingPlan {
@@ -45,8 +45,8 @@ export async function refuseFilledEngine(engine: Engine): Promise<ClusterState |
   const { state } = await readEngine(engine);
   if (state === undefined || state.isImporting) return state;
   throw new CommandFailed(
-    'The database in ENGINE has a cluster already, and an import needs an empty one. Create another ' +
-      'database, or drop this one and create it again. Nothing was changed.',
+    'The database in ENGINE already has a cluster, and an import needs an empty one. Create ' +
+      'another database, or drop this one and create it again. Nothing was changed.',
   );
 }
 

@@ -102,11 +102,15 @@ function announce(
     ...machines.map(({ description }) => `  ${description}`).toSorted(),
     engine.own === undefined
       ? 'The data is in the PostgreSQL of ENGINE.'
-      : `The data is in ${clusterFolderOf(config)}, in a PostgreSQL without a standby, of which the studio warns.`,
+      : `The data is in ${clusterFolderOf(config)}, in a PostgreSQL without a standby, so ` +
+        'the studio shows a warning.',
     'Stop or kill a machine in the studio, and watch its storage nodes move. A new one takes its place.',
     ...(countMax === undefined
       ? []
-      : [`${count} to ${countMax} machines run, by the load. ${url}/cluster/scaling says why.`]),
+      : [
+          `${count} to ${countMax} machines run, depending on the load. ${url}/cluster/scaling ` +
+            'says why.',
+        ]),
     'Ctrl-C stops everything.',
     '',
   ];
@@ -116,11 +120,11 @@ function announce(
 /** Rejects if PostgreSQL does not start again. */
 async function keepPostgres(own: LocalPostgres, stopping: AbortSignal): Promise<void> {
   for (await own.ended; !stopping.aborted; await own.ended) {
-    console.log(`  PostgreSQL has ended. It starts again in ${POSTGRES_AFTER_MS / 1000} s.`);
+    console.log(`  PostgreSQL exited. It restarts in ${POSTGRES_AFTER_MS / 1000} s.`);
     await delay(POSTGRES_AFTER_MS);
     if (stopping.aborted) return;
     await own.start();
-    console.log('  PostgreSQL runs again.');
+    console.log('  PostgreSQL is running again.');
   }
 }
 

@@ -123,7 +123,7 @@ export class LocalMachine {
       if (!this.#isRetired) {
         const pauseMs = backOffMs(failures, REPLACE_AFTER_MS, REPLACE_AFTER_MS_MAX);
         console.log(
-          `  ${this.description} ${this.#exitText}. A new one starts in ${pauseMs / 1000} s.`,
+          `  ${this.description} ${this.#exitText}. A new machine starts in ${pauseMs / 1000} s.`,
         );
         await delay(pauseMs, undefined, { signal: stopping }).catch(() => undefined);
       } else if (this.#child !== undefined) console.log(`  ${this.description} ${this.#exitText}.`);
@@ -174,7 +174,7 @@ export class LocalMachine {
     const code = this.#child?.exitCode ?? null;
     if (code === null) return `was killed by ${this.#child?.signalCode}`;
     if (code === EXIT_CANNOT_START) return 'could not start';
-    return code === 0 ? 'has stopped' : `has ended with exit code ${code}`;
+    return code === 0 ? 'has stopped' : `exited with code ${code}`;
   }
 
   /** A machine that has started gets no request while it is taking over its storage nodes. */

@@ -18,9 +18,10 @@ const MACHINE_WAIT_MS = 15_000;
 const LOOK_MS = 25;
 
 const NO_MACHINE =
-  'No machine of the cluster is running. Nothing of this request has taken effect; try again in a moment.';
+  'No machine of the cluster is running. This request had no effect; try again in a moment.';
 const MACHINE_GONE =
-  'The machine went away while it had this request, which may have taken effect. Try again in a moment.';
+  'The machine became unavailable while it was handling this request, which may have taken ' +
+  'effect. Try again in a moment.';
 
 interface RoundRobin {
   readonly route: (request: IncomingMessage, response: ServerResponse) => void;

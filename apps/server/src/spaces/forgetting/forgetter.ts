@@ -62,10 +62,12 @@ const NO_HISTORY = new StoreRefusal({
 });
 
 const TRIGGERED_LATER =
-  'A key trigger with "on" has yet to run for a deleted key, and gets its last value. Forget again afterwards.';
+  'A key trigger with "on" has yet to run for a deleted key, and will receive its last ' +
+  'value. Forget again afterwards.';
 
 const CLOCK_JUMPED =
-  'The clock has jumped ahead, and the values that it hides are missing here. If it is put right, forget again.';
+  'The clock has jumped ahead, and the values that it hides are missing here. If it is ' +
+  'corrected, forget again.';
 
 const IN_STATISTICS =
   "PostgreSQL's statistics may still have samples of keys and values. The machines remove them once no long transaction, such as a dump, reads sg_records, and only if their user owns that table.";
@@ -75,8 +77,9 @@ const untracedText = (count: number): string =>
   'these keys, it is missing here. Find it by its arguments, and forget it by its id.';
 
 const openText = (ids: readonly InvocationId[]): string =>
-  `These runs in To do go with the keys, and cannot be retried: ${ids.slice(0, 10).join(', ')}` +
-  `${ids.length > 10 ? ' and more' : ''}. If one has work for others too, that is not done.`;
+  'These runs in To do are forgotten with the keys, and cannot be retried: ' +
+  `${ids.slice(0, 10).join(', ')}${ids.length > 10 ? ' and more' : ''}. If one of them also ` +
+  'has work to do for other people, that work will not be done.';
 
 const keptText = (count: number): string =>
   `${count.toLocaleString('en')} linked ${count === 1 ? 'run stays' : 'runs stay'}, and may have the person's data. ` +

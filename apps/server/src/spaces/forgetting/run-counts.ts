@@ -11,8 +11,8 @@ const GONE: Readonly<Record<WhyGone, string>> = {
   named: 'the request names',
   touched: 'touched the keys',
   family: 'are their retries or handlers',
-  started: 'they have started',
-  'shared-starter': 'only share a starter with the forgotten ones',
+  started: 'they started',
+  'shared-starter': 'were only started by the same run as the forgotten runs',
 };
 
 const KEPT: Readonly<Record<WhyKept, { readonly because: string; readonly remedy: string }>> = {
@@ -21,7 +21,7 @@ const KEPT: Readonly<Record<WhyKept, { readonly because: string; readonly remedy
     remedy: 'Cancel them or let them end, and then forget them by their ids.',
   },
   'to-do': {
-    because: 'are in To do, and only share a starter with the forgotten ones',
+    because: 'are in To do, and were only started by the same run as the forgotten runs',
     remedy: "They may be somebody else's work. If not, forget them by their ids.",
   },
   'shared-starter': {
@@ -30,11 +30,11 @@ const KEPT: Readonly<Record<WhyKept, { readonly because: string; readonly remedy
       "They may be somebody else's work. If not, forget them by their ids once they have ended.",
   },
   starter: {
-    because: 'started the forgotten ones',
+    because: 'started the forgotten runs',
     remedy: "Their arguments may have the person's data. If so, forget them by their ids.",
   },
   resumer: {
-    because: 'resumed the forgotten ones',
+    because: 'resumed the forgotten runs',
     remedy: "Their arguments may have the person's data. If so, forget them by their ids.",
   },
 };

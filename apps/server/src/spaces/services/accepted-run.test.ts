@@ -127,7 +127,7 @@ test('pauses grow to five minutes, and end a run when they add up to a week, wha
   expect(pauses.reduce((sum, ms) => sum + ms) / DAY_MS).toBeCloseTo(7, 1);
   expect(await endOf(id)).toMatchObject({
     status: 'failed',
-    error: { type: 'no-placement', detail: expect.stringContaining('given up after 7 days') },
+    error: { type: 'no-placement', detail: expect.stringContaining('abandoned after 7 days') },
   });
 });
 

@@ -256,7 +256,7 @@ test('a handler whose condition names what no error has is saved with a warning'
   const { define, put } = await startBusyShop();
   await define('alert', '() => 1');
   const onFailure = { function: 'alert', when: "error.status == 503 || error.name == 'Busy'" };
-  const detail = expect.stringContaining('No error has `status`');
+  const detail = expect.stringContaining('Errors have no `status`');
   expect(await define('f', '() => 1', { onFailure })).toMatchObject({ warnings: [{ detail }] });
   expect(await put('dags/d', { ...WAITS, onFailure })).toMatchObject({ warning: detail });
 });
@@ -394,7 +394,7 @@ test.each([
     const cancelled = cancel({ ids: [id] });
     const isWaiting = async () =>
       (await send('GET', `invocations/${id}/trace`)).events.some(({ text }) =>
-        text?.startsWith('A cancellation waits'),
+        text?.startsWith('The cancellation is delayed'),
       );
     await expect.poll(isWaiting).toBe(true);
     response.end('p1');

@@ -303,7 +303,7 @@ test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a st
   expect(await runOf(rounds, [])).toMatchObject({ error: { cause: { name: 'Busy' } } });
   const edges = [{ from: 'a', to: 'b', when: "error.status == 429 || error.name == 'Busy'" }];
   const nodes = [{ id: 'a', function: 'fail' }, step('b', 1)];
-  const detail = expect.stringContaining('No error has `status`');
+  const detail = expect.stringContaining('Errors have no `status`');
   expect(await call('PUT', 'dags/busy', { nodes, edges })).toMatchObject({ warning: detail });
   expect(await run('busy')).toMatchObject({ result: 1 });
   expect(await run('busy', { draft: { dag: { nodes, edges } } })).toMatchObject({ result: 1 });
@@ -343,7 +343,10 @@ test('[WAIT5] saving warns of what would not run as drawn, and times are kept or
     ],
   };
   const around = { nodes: [{ id: 'part', dag: 'part', timeoutMs: 1_500 }] };
-  const ofPart = ['"timeoutMs" of part does not count the waits', 'result of part has two shapes'];
+  const ofPart = [
+    '"timeoutMs" of part does not count the waits',
+    'result of part has two possible shapes',
+  ];
   await linesOf('dags/part', { nodes: [step('main'), step('alert')] });
   expect(await linesOf('dags/around', around)).toEqual([]);
   expect(await linesOf('dags/part', alerting)).toEqual(says('In the DAG around', ofPart[1]!));
@@ -381,7 +384,7 @@ test('[WAIT5] saving warns of what would not run as drawn, and times are kept or
   const starting = (third: unknown) =>
     call('POST', 'functions/starts/invocations', { arguments: { third } });
   for (const third of [60_000, 'date', `${year}-01-31T12:00:00Z`])
-    expect((await starting(third)).detail).toContain('the third argument is an object');
+    expect((await starting(third)).detail).toContain('the third argument must be an object');
   expect(await starting({ at: `${year}-01-31T12:00:00+0100` })).toHaveProperty('result');
   const until = `${year + 3}-01-31T12:00:00+0100`;
   const { invocation } = await run('part', { arguments: { ask: { until } } });

@@ -193,7 +193,7 @@ describe('in the edition', () => {
     const failed = await fail('ab');
     expect([await retry(failed), paid()]).toMatchObject([STOPPED, 'ab']);
     expect(await retry(failed, 'b', { onMismatch: 'send' })).toMatchObject(
-      markedFor('another idempotency key'),
+      markedFor('a different idempotency key'),
     );
   });
 
@@ -209,7 +209,7 @@ describe('in the edition', () => {
     const { billWith, post, fail, retry } = await inEdition();
     await billWith(post(`${CALL_KEY}.slice(-12)`));
     expect(await retry(await fail('bc'), 'abc')).toMatchObject(
-      markedFor('gone with another request'),
+      markedFor('used for a different request'),
     );
   });
 
@@ -278,7 +278,7 @@ describe('without the edition', () => {
   test('[JUDGE5] a key that has gone to another customer marks the retry', async () => {
     const { fail, retry, paid } = await start({});
     expect(await retry(await fail('bcd'), 'abcd')).toMatchObject(
-      markedFor('gone with another request'),
+      markedFor('used for a different request'),
     );
     expect(paid()).toBe('bcdd');
   });
@@ -287,13 +287,13 @@ describe('without the edition', () => {
     const world = await start({});
     await usePages(world);
     expect(await world.retry(await world.fail('bcd'), 'abcd')).toMatchObject(
-      markedFor('another idempotency key'),
+      markedFor('a different idempotency key'),
     );
   });
 
   test('[JUDGE5] a request whose node was renamed in a DAG of `cloud.invoke` marks the retry', async () => {
     const retried = await retryWithRenamedCallee(await start({}));
-    expect(retried).toMatchObject(markedFor('another idempotency key'));
+    expect(retried).toMatchObject(markedFor('a different idempotency key'));
   });
 });
 
@@ -319,7 +319,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
 
   test('[JUDGE5] a request that the retry no longer makes marks it', async () => {
     const { fail, retry } = await start(settings);
-    expect(await retry(await fail('ab'), 'a')).toMatchObject(markedFor('without making it again'));
+    expect(await retry(await fail('ab'), 'a')).toMatchObject(markedFor('without repeating it'));
   });
 
   test('[JUDGE5] a round that repeats a request after a 500 under another key marks the run', async () => {
@@ -329,7 +329,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
       nodes: [{ id: 'bill', function: 'bill', arguments: { customer: 'a' }, repeat }],
     });
     statuses.push(500);
-    expect((await run()).marks[0]).toContain("after no answer or a server's error");
+    expect((await run()).marks[0]).toContain('after no response or a server error');
     await billWith(post(OWN_KEY));
     statuses.push(500);
     expect(await run()).toMatchObject(GREEN);

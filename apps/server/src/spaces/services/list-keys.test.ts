@@ -121,8 +121,8 @@ test('with eachKey the nested calls of an item pay once too', async () => {
 });
 
 test.each([
-  [[ANN, { name: 'ben' }], 'item 1 has no'],
-  [[ANN, { id: null }], 'item 1 has no'],
+  [[ANN, { name: 'ben' }], 'item 1 has neither'],
+  [[ANN, { id: null }], 'item 1 has neither'],
   [[{ id: 7 }, BEN, { id: '7' }], 'the items 0 and 2'],
 ])('the list %j fails its node before any item runs', async (due, detail) => {
   const { put, run, sent } = await start();
@@ -154,7 +154,7 @@ test('without eachKey a retry over moved items fails before it sends, and can be
   await put('dags/d', billing());
   const last = await retry(failed, [ANN, { ...BEN, due: 5 }, CY, ABE]);
   expect(await warningsOf(last.invocation)).toEqual([
-    expect.stringContaining('have changed since their keys were sent: 1.'),
+    expect.stringContaining('have changed since their idempotency keys were sent: 1.'),
   ]);
   expect(paid()).toEqual(['abe', 'ann', 'ben', 'cy']);
 });
@@ -400,7 +400,7 @@ test('an older client’s save keeps eachKey while the list stays', async () => 
   expect(await older({ each: undefined })).not.toHaveProperty('eachKey');
   expect(
     (await send('PUT', 'dags/d', billing({ each: undefined, eachKey: 'id' }))).detail,
-  ).toContain('only beside "each"');
+  ).toContain('only together with "each"');
 });
 
 test.each([

@@ -168,7 +168,7 @@ test('a run in its second round moves to a round with a further step, and keeps 
   expect(
     await deploy({ ...before, nodes: [{ ...note, arguments: { text: '' } }, ...nodes] }),
   ).toMatchObject({
-    moves: [{ unfit: [{ id: run, detail: expect.stringContaining('r/note lies before') }] }],
+    moves: [{ unfit: [{ id: run, detail: expect.stringContaining('r/note comes before') }] }],
   });
   const behind = {
     nodes: [...nodes, note],

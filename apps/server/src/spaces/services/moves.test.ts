@@ -73,7 +73,9 @@ test('a renamed node keeps its arguments, and a renamed wait answers to its old 
   const { order, put, move, send, sent, find } = await start();
   const id = await order();
   await put('dags/order', withIds({ review: 'approve', take: 'begin' }));
-  expect((await move()).unfit).toEqual([{ id, detail: expect.stringContaining('"take" has run') }]);
+  expect((await move()).unfit).toEqual([
+    { id, detail: expect.stringContaining('"take" already ran') },
+  ]);
   expect(await move({ renamed: { take: 'begin', review: 'approve' } })).toMatchObject({
     moved: [id],
   });
@@ -124,9 +126,9 @@ const added = (node: object | undefined, ...edges: object[]) =>
   changed([...ORDER.nodes, ...(node ? [node] : [])], [...ORDER.edges, ...edges]);
 
 test.each([
-  ['Its wait "review" is gone', withIds({ review: 'approve' })],
-  ['The new node check lies before review', added(NEW, { from: 'check', to: 'review' })],
-  ['The new node check lies before take', added(NEW, { from: 'check', to: 'take' })],
+  ['Its wait "review" no longer exists', withIds({ review: 'approve' })],
+  ['The new node check comes before review', added(NEW, { from: 'check', to: 'review' })],
+  ['The new node check comes before take', added(NEW, { from: 'check', to: 'take' })],
   ['The edge from take to review is new', added(undefined, { from: 'take', to: 'review' })],
   [
     'The edge from pay to review is new',

@@ -105,7 +105,7 @@ describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
     await put('dags/inner', chain(call('pay'), call('fails')));
     await setBroken(true);
     const id = await accept(dag);
-    const message = expect.stringMatching(/has taken a POST .*"invoice:1".*--harmless"\.$/u);
+    const message = expect.stringMatching(/accepted a POST .*"invoice:1".*--harmless"\.$/u);
     expect(await find(id)).toMatchObject({
       status: 'succeeded',
       needsPerson: [{ type: 'repeated-request', host: bank.host, message }],
@@ -393,7 +393,7 @@ test('[JUDGE6] a harmless host gives no mark, and a retry does not ask about it'
 });
 
 test.each([
-  ['own', 2, 'without making it again'],
+  ['own', 2, 'without repeating it'],
   [undefined, 1, '"ticket-4".*"ticket-1".*"idempotencyKeys"'],
   ['drawn', 1, undefined],
 ])(

@@ -133,7 +133,9 @@ test('a function reaches one run, and needs attention for none or several, but n
   expect(await hook(paying(3))).toMatchObject({
     needsPerson: [{ message: expect.stringContaining('several runs') }],
   });
-  expect(await hook(paying(null))).toMatchObject({ detail: expect.stringContaining('name is a') });
+  expect(await hook(paying(null))).toMatchObject({
+    detail: expect.stringContaining('name must be a'),
+  });
   expect(sent()).toEqual(['1/card']);
 });
 

@@ -74,7 +74,7 @@ export function FunctionsScreen() {
             <PanelNote>
               {find === ''
                 ? 'A function runs alone, as a node of a DAG, or behind an endpoint.'
-                : 'No function has this in its name.'}
+                : 'No function name contains this.'}
             </PanelNote>
           )}
         </Panel>

@@ -6,9 +6,10 @@ type Request = RequestMismatch['stopped'];
 
 const CAUSES: Readonly<Record<string, string>> = {
   'reused-key':
-    'They have one key, so the service would take the second for a repeat of the first.',
+    'They have the same key, so the service would treat the second as a repeat of the first.',
   moved: 'They differ only in their keys, so the service might act on both.',
-  unknown: 'The requests of the failed run were not kept, so it cannot be compared with them.',
+  unknown:
+    'The requests of the failed run were not kept, so this request cannot be compared with them.',
 };
 
 const PARTS: readonly (readonly [string, (request: Request) => string | undefined])[] = [

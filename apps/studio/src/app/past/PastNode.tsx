@@ -90,7 +90,9 @@ export function PastNode({ node, ran, edges, sentence, box, cause }: PastNodePro
           {isWaiting && <OpenWaits node={id} />}
           {dag !== undefined && <Hint>This node runs the DAG {dag}.</Hint>}
           {run === undefined && sentence && <FormRows rows={sentence.rows} />}
-          {run === undefined && record !== undefined && <Hint>This run knows nothing of it.</Hint>}
+          {run === undefined && record !== undefined && (
+            <Hint>This run has no record of this node.</Hint>
+          )}
           <ItRan node={id} edges={edges} sentence={sentence} box={box} cause={cause} isAlone />
         </PanelBody>
       )}

@@ -142,8 +142,8 @@ function Retry({ page }: { readonly page: RunPage }) {
           <strong>{runTitleOf(record)}</strong>
           <Mismatch mismatch={mismatch} />
           <p>
-            Every request of the retry leaves, also one that the service has had under another key.
-            Look at its records before you continue.
+            The retry sends every request, even those that the service already received under
+            another key. Check the service’s records before you continue.
           </p>
           {questions}
         </ActionDialog>
@@ -158,12 +158,12 @@ function Retry({ page }: { readonly page: RunPage }) {
         >
           <strong>{runTitleOf(record)}</strong>
           {question.unknown !== undefined && (
-            <Notice tone="warning">It is unknown what this run has sent. {question.unknown}</Notice>
+            <Notice tone="warning">It is not known what this run sent. {question.unknown}</Notice>
           )}
           <Requests requests={question.effects?.requests.filter(isRiskyToRepeat) ?? []} />
           <p>
             Without a constant idempotency key, a service cannot tell a repeated request from a new
-            one. Look at its records before you continue.
+            one. Check the service’s records before you continue.
           </p>
           {questions}
         </ActionDialog>
@@ -224,18 +224,19 @@ function AfterFailure({ page }: { readonly page: RunPage }) {
         <div className={styles['main']}>
           <MainLink href={listedRunAddress({ ...record, invocation })}>Open the retry</MainLink>
         </div>
-        <p>This run has been retried, and continues only once.</p>
+        <p>This run has been retried, and a run can be retried only once.</p>
       </>
     );
   }
   const obstacle = [
     dag === undefined &&
       record.isAccepted !== true &&
-      'The caller of this function has had its answer, so it has no retry. Again starts a new run.',
+      'This function already answered its caller, so it cannot be retried. Again starts a new run.',
     deleted && `Restore the ${dag === undefined ? 'function' : 'DAG'} to retry this run.`,
-    handledBy !== undefined && 'Its onFailure has started to undo its work, so it has no retry.',
+    handledBy !== undefined &&
+      'Its onFailure handler has started to undo its work, so it cannot be retried.',
     record.error?.hasCommitted === true &&
-      'It has called cloud.commit(), so it has no retry. Again starts a new run.',
+      'It called cloud.commit(), so it cannot be retried. Again starts a new run.',
   ].find(Boolean);
   if (supersededBy !== undefined)
     return (

@@ -157,7 +157,8 @@ function Writes({
           <Unknown why={unknown.writes} />
           {isOpen(status) && committed.length > 0 && (
             <p>
-              Others see these writes already. Neither an answer nor a later failure undoes them.
+              Others can already see these writes. Neither an answer nor a later failure undoes
+              them.
             </p>
           )}
         </Part>

@@ -21,7 +21,8 @@ export function SupersededRun({
   return (
     <>
       <p>
-        Another run with the same idempotency key has done this run’s work, so it is not in To do.
+        Another run with the same idempotency key already did this run’s work, so it is not in To
+        do.
       </p>
       {showsActions && canRetry && (
         <div className={styles['links']}>
@@ -40,8 +41,8 @@ export function SupersededRun({
         >
           <strong>{runTitleOf(run)}</strong>
           <p>
-            Another delivery of this request has already done its work. A retry commits its writes
-            again and sends its requests again.
+            Another delivery of this request already did the work. A retry commits its writes again
+            and sends its requests again.
           </p>
           {questions}
         </ActionDialog>

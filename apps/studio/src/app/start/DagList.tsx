@@ -153,7 +153,7 @@ export function DagList({ dags, localNames, health, runs, onDownload }: DagListP
         <PanelNote>
           {find === ''
             ? `None yet. ${mayChange ? 'Open an example, or draw a new DAG.' : ''}`
-            : 'No DAG has this in its name.'}
+            : 'No DAG name contains this.'}
         </PanelNote>
       ) : (
         <table className={styles['table']} aria-label="DAGs">

@@ -13,10 +13,10 @@ import { fillForm } from '../example-arguments.ts';
 
 function noteOf(example: Example, { dag, keyPrefix }: ExampleInstalled): string | null {
   if (keyPrefix !== undefined)
-    return `You have keys like this example’s, so its own begin with “${keyPrefix}”.`;
+    return `You have keys like this example’s, so its keys begin with “${keyPrefix}”.`;
   return dag === example.dag
     ? null
-    : `${example.dag} was changed. This is a copy of the example as delivered.`;
+    : `${example.dag} was changed. This is a copy of the original example.`;
 }
 
 /**
@@ -72,7 +72,7 @@ export function useOpenExample(
             </>
           }
         >
-          Restore writes the delivered data over {namesText(changed.changedKeys)}, for everybody on
+          Restore writes the original data over {namesText(changed.changedKeys)}, for everybody on
           this server.
         </Dialog>
       )}

@@ -44,7 +44,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
         onChange={(edition) => setForm({ ...form, edition })}
       />
       <p>
-        They hold for all callers once you publish the DAG. Its functions and triggers each have
+        They apply to all callers once you publish the DAG. Its functions and triggers each have
         their own edition.
       </p>
     </ActionDialog>

@@ -113,7 +113,7 @@ function provenanceOf(run: RunState, isLive: boolean) {
 
 function problemWords(problem: Problem, isRetained: boolean): string {
   if (problem.type !== 'invocation-not-found' || !isRetained) return problem.detail;
-  return 'The server started again and no longer knows this run; this page kept it.';
+  return 'The server restarted and no longer has this run; this page kept a copy.';
 }
 
 /** The update of a real run that has succeeded, and has committed all of its writes. */

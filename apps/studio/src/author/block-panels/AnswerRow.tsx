@@ -72,11 +72,11 @@ async function send(
 
 function whyNot(form: Request, sent: SentRequest | undefined): string | undefined {
   const chips = chipsInForm(form);
-  if (chips.some((chip) => '$token' in chip)) return 'Say first whether its token is a secret.';
+  if (chips.some((chip) => '$token' in chip)) return 'First choose whether its token is a secret.';
   if (sent === undefined) return 'The example cannot make this request yet.';
   if (chips.some((chip) => '$link' in chip))
-    return 'Only a run has the link of a wait. Paste an answer, or run the DAG.';
-  return hasUnknown(sent) ? 'The example does not know each value of this request.' : undefined;
+    return 'Only a run can create a wait’s link. Paste an answer, or run the DAG.';
+  return hasUnknown(sent) ? 'The example does not know all the values of this request.' : undefined;
 }
 
 function PasteAnswer({
@@ -104,7 +104,7 @@ function PasteAnswer({
     <ActionDialog title={`An answer for ${card}`} action="Use it" perform={keep} onClose={onClose}>
       <Field
         label="The body of the answer"
-        hint="JSON or a text, such as the sample in the service’s manual. It stays in this browser."
+        hint="JSON or text, such as the sample in the service’s manual. It stays in this browser."
         isMono
         autoFocus
         isSelectedAtFirst
@@ -199,7 +199,7 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
             <code>
               {form.method} {readable(sent?.url ?? '')}
             </code>{' '}
-            leaves now, with the example’s values. The service will act on it.
+            is sent now, with the example’s values. The service will act on it.
           </p>
         </ActionDialog>
       )}

@@ -183,7 +183,7 @@ export function ConditionRows({
       )}
       {lenient !== undefined && (
         <Hint>
-          A number that comes as a text, such as <code>{'"7"'}</code>, fails here.{' '}
+          A number that arrives as text, such as <code>{'"7"'}</code>, fails here.{' '}
           <Button variant="link" size="small" onPress={() => change(lenient)}>
             Read it as a number
           </Button>

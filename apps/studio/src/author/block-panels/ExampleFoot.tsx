@@ -51,7 +51,7 @@ export function Problem({
       </div>
     );
   if (preview?.isErrorMoot === true)
-    return <i>Not known. {placeText(error?.at ?? [])} needs an example that comes this way.</i>;
+    return <i>Not known. {placeText(error?.at ?? [])} needs an example that takes this path.</i>;
   return (
     <div className={styles['error']} data-testid="example-error">
       {error?.at !== undefined && <b>{placeText(error.at)}: </b>}

@@ -11,7 +11,7 @@ export function OtherExample({ card }: { readonly card: string }) {
   const decider = deciderOf(useSketch(), usePreview(), card);
   return (
     <Hint>
-      This example does not come here.{' '}
+      This example does not reach this node.{' '}
       {decider !== undefined && (
         <Button
           variant="link"

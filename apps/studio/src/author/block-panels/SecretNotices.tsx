@@ -69,7 +69,7 @@ export function SecretNotices({ form, onChange }: NoticeProps) {
     if (token === undefined)
       return (
         <PanelNotice key={id} asks actions={enter(chip)}>
-          <b>A token is gone,</b> since no draft keeps one.
+          <b>A token is missing,</b> because drafts do not store tokens.
         </PanelNotice>
       );
     const { place, value } = token;
@@ -112,8 +112,8 @@ export function SecretNotices({ form, onChange }: NoticeProps) {
       return null;
     return (
       <PanelNotice key={secret} asks>
-        <b>{secret}</b> may not go to {host}. Add that host to the secret in the settings, or take a
-        new secret.
+        <b>{secret}</b> may not be sent to {host}. Add that host to the secret in the settings, or
+        create a new secret.
       </PanelNotice>
     );
   }

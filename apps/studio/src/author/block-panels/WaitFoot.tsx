@@ -53,7 +53,7 @@ function ExampleValue({ card }: { readonly card: string }) {
         <LiveField
           label="The example’s answer"
           isLabelHidden
-          placeholder="JSON, or a text"
+          placeholder="JSON or text"
           value={given === undefined ? undefined : typedText(given)}
           onChange={(text = '') => {
             const typed = readTyped(text);
@@ -123,7 +123,7 @@ export function WaitFoot({ card: { id }, wait, kind }: WaitFootProps) {
         {kind !== 'time' && <ExampleAnswer card={id} wait={wait} />}
       </div>
       <Hint>
-        {cards.get(id)?.way === 'skipped' && 'This example does not come here. '}
+        {cards.get(id)?.way === 'skipped' && 'This example does not reach this node. '}
         {kind === 'value' && (
           <>
             It is answered by its link, or by a <i>Resume a run</i> block.{' '}

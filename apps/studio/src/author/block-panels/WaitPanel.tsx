@@ -160,7 +160,7 @@ export function WaitPanel({ card }: { readonly card: Card }) {
             <LiveField
               label="Choices"
               isLabelHidden
-              hint="With commas between them. Each is an outcome."
+              hint="Separate them with commas. Each is an outcome."
               value={answerText(wait.answer)}
               check={answerError}
               onChange={(text) => text !== undefined && set({ answer: answerOf(text) }, 'choices')}

@@ -93,11 +93,11 @@ test('an example that times out continues with null, or else by the line of Time
   const play = (result: unknown) =>
     drawer.play({}, { known: (card) => (card === 'paid' ? { result } : undefined) });
   const words = async (result: unknown) => exampleWordsOf(drawer.sketch, await play(result)).rest;
-  expect(await words(TIMED_OUT)).toBe('waits in vain, continues with null and puts `shipped`.');
+  expect(await words(TIMED_OUT)).toBe('times out, continues with null and puts `shipped`.');
   remind(drawer);
   drawer.change('ship', { block: 'put', key: 'shipped', value: AMOUNT });
   expect(await words({ amount: 5 })).toBe('waits at paid and puts `shipped`.');
-  expect(await words(TIMED_OUT)).toBe('waits in vain and puts `reminded`.');
+  expect(await words(TIMED_OUT)).toBe('times out and puts `reminded`.');
   expect((await play(TIMED_OUT)).cards.get('ship')).toMatchObject({
     way: 'skipped',
     doubt: undefined,

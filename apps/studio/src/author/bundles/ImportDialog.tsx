@@ -26,9 +26,12 @@ import { readBundle, type ReadBundle } from './read-bundle.ts';
 import styles from './Bundles.module.css';
 
 const CHOICES: Readonly<Record<ConflictChoice, readonly [string, string]>> = {
-  keep: ['Keep what is here', 'Only new names and keys come in.'],
+  keep: ['Keep what is here', 'Only new names and keys are imported.'],
   replace: ['Replace it', 'You can restore old versions of functions and DAGs.'],
-  copy: ['Keep both', 'What differs comes in under a new name. Keys stay.'],
+  copy: [
+    'Keep both',
+    'Anything that differs is imported under a new name. Existing keys are kept.',
+  ],
 };
 
 function Parts({ rows }: { readonly rows: readonly ImportRow[] }) {
@@ -54,12 +57,12 @@ function Warnings({ answer }: { readonly answer: BundleImported | undefined }) {
     <>
       {breaks && <Notice tone="warning">The new parameters do not fit {breaks.join(', ')}.</Notice>}
       {warnings && (
-        <WarningList title="Functions use what does not exist here" warnings={warnings} />
+        <WarningList title="Functions use APIs that do not exist here" warnings={warnings} />
       )}
       {dagWarnings && <WarningList title="A DAG may not run as drawn" warnings={dagWarnings} />}
       {missingSecrets && (
         <Notice tone="warning">
-          A bundle has no values of secrets. Add {missingSecrets.join(', ')} in Settings.
+          A bundle does not contain secret values. Add {missingSecrets.join(', ')} in Settings.
         </Notice>
       )}
     </>
@@ -76,7 +79,7 @@ function Choices({ choices, chosen, onChoose }: ChoicesProps) {
   const group = useId();
   return (
     <fieldset className={styles['choices']}>
-      <legend>Some names are here already, with other content</legend>
+      <legend>Some names already exist with different content</legend>
       {choices.map((choice) => (
         <label key={choice} className={styles['option']}>
           <input
@@ -203,7 +206,7 @@ function ImportForm({ name, bundle, onImported, onClose }: ImportFormProps) {
             ? 'Checking what would change…'
             : rows.length === 0
               ? 'This bundle is empty.'
-              : 'It comes in whole or not at all, and nothing is deleted.'}
+              : 'It is imported completely or not at all, and nothing is deleted.'}
         </p>
         {rows.length > 0 && <Parts rows={rows} />}
         {differing > 0 && (

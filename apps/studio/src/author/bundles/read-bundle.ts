@@ -21,7 +21,7 @@ export async function readBundle(item: File | string): Promise<ReadBundle> {
   if (!parsed.ok) return refuse(read.ok ? `${parsed.reason} ${ONLY_BUNDLES}` : parsed.reason);
   const { value } = parsed;
   if (!isRecord(value) || !('stormglass' in value))
-    return refuse('has no field "stormglass". A single DAG or function goes onto the canvas.');
+    return refuse('has no field "stormglass". Drop a single DAG or function onto the canvas.');
   if ('schedule' in value || 'level' in value) return refuse('is an experiment. The Lab opens it.');
   const checked = bundleBody.safeParse(value);
   if (checked.success) {
@@ -34,6 +34,6 @@ export async function readBundle(item: File | string): Promise<ReadBundle> {
   return refuse(
     issue?.code === 'unrecognized_keys'
       ? `has the field /${[...path, issue.keys[0]].join('/')}, which a bundle does not have.`
-      : `lacks the field /${path.join('/')}, or that is not valid.`,
+      : `lacks the field /${path.join('/')}, or the field is not valid.`,
   );
 }

@@ -92,7 +92,7 @@ function walkOutcomes(backend: Backend, node: NodeId): void {
   else if (next === undefined) announce(`${node}.`);
   else
     announce(
-      `Outcome ${next.label} of ${node}.${next.isOpen ? ' It has no line. Enter says that this is meant.' : ''}`,
+      `Outcome ${next.label} of ${node}.${next.isOpen ? ' It has no line. Press Enter if that is intended.' : ''}`,
     );
 }
 

@@ -66,7 +66,7 @@ test('a function that is not registered is a problem, but not while functions ar
 
 test('a bad condition, and a join without any, show on their card', () => {
   const bad = sceneWith(documentWith(edge, { ...edge, when: 'total > 1' }));
-  expect(dataOf(bad, 'a').problem).toContain('`total` is not known here. Say result.total.');
+  expect(dataOf(bad, 'a').problem).toContain('`total` is not known here. Write result.total.');
   const twice = sceneWith(documentWith(edge, { ...edge, value: 'result.a' }));
   expect(dataOf(twice, 'b').warning?.mark).toMatchObject({ kind: 'two-values', isRefused: true });
 });

@@ -42,7 +42,7 @@ export function drawLink(
         : command;
     const commands = [...cut, ...drawn.map(asBefore)];
     const after = sketch.after(commands);
-    if (after.document === sketch.document) return 'That line is there already.';
+    if (after.document === sketch.document) return 'That line already exists.';
     return commands;
   });
   if (refusal !== undefined) showNote(refusal);
@@ -126,7 +126,7 @@ export async function removeSelected(
   const refusal = await removeCards(backend, `${verb} ${subject}`, nodes, lines);
   if (refusal !== undefined) return showNote(refusal);
   if (getDocument() === before.input.sketch.document)
-    return showNote('A node without another line hangs on the start.');
+    return showNote('A node without another line stays connected to the start.');
   clearSelection();
   showNote(`${verb === 'Cut' ? 'Cut' : 'Deleted'} ${subject}. Undo brings it back.`);
 }
@@ -159,7 +159,7 @@ export function askForTries(backend: Backend): void {
   const nodes = [...selectionStore.getState().nodes]
     .flatMap((id) => sketch.card(sketch.card(id)?.box ?? id) ?? [])
     .flatMap(({ kind, node }) => (kind === 'wait' ? [] : node));
-  if (nodes.length === 0) showNote('A wait is not tried again.');
+  if (nodes.length === 0) showNote('A wait cannot be retried.');
   else interact({ kind: 'setting-tries', nodes: [...new Set(nodes)] });
 }
 

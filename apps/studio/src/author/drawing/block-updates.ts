@@ -73,7 +73,7 @@ function linesOf(differences: readonly Difference[]): string[] {
 /** The differences that a block of 1.1.0 or 1.2.0 meets when an edit gives it a form. */
 function differencesOfFirstForm(form: StoredForm): string[] {
   const refuses =
-    'answers 400 to a request that lacks one of its fields, in place of failing the run';
+    'answers 400 to a request that lacks one of its fields, instead of failing the run';
   return [...differencesOfForm(form), ...(form.ofCaller === undefined ? [] : [refuses])];
 }
 

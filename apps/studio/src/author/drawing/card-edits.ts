@@ -163,7 +163,7 @@ function addToBox(
   if (card.form === undefined) {
     const { form: _form, ...callee } = card;
     if (callee.wait !== undefined)
-      return 'To wait for each item, put the wait into a sub-DAG, and that into the box.';
+      return 'To wait for each item, put the wait into a sub-DAG, and put the sub-DAG into the box.';
     if (box.row.length > 0)
       return 'A For each holds a row of blocks, or else one function or sub-DAG.';
     if (box.form?.block === 'each' && box.form.onlyNew !== undefined)
@@ -174,7 +174,8 @@ function addToBox(
     return { id: box.node.id, commands: refill(sketch, box, callee, port) };
   }
   const { form } = card;
-  if (holdsCode) return 'This For each holds a function or a sub-DAG, and so no blocks.';
+  if (holdsCode)
+    return 'This For each holds a function or a sub-DAG, so it cannot also hold blocks.';
   if (!fitsInForEach(form)) return definitionOf(form).refusalInForEach?.(form) ?? '';
   const [id, row] = [unusedNodeId(sketch.document, entryOf(form).firstName), rowOf(box)];
   const commands = rowCommands(sketch, box, row.toSpliced(at ?? row.length, 0, { id, ...form }));
@@ -194,7 +195,7 @@ export function insertCommands(sketch: Sketch, id: NodeId, key: string, port?: s
   const [card, end] = [sketch.card(id), sketch.card(line?.to)];
   if (line === undefined || card === undefined || end === undefined)
     return 'That line is no longer there.';
-  if (card.outcomes.length === 0) return 'A Respond has no way out, so it cannot be in a line.';
+  if (card.outcomes.length === 0) return 'A Respond has no output, so it cannot be in a line.';
   // Only code takes the value's place. Behind a block or a wait, the value still comes from its source.
   const passesOn = line.port !== undefined && (card.kind === 'function' || card.kind === 'dag');
   const kept = line.edges
@@ -308,7 +309,7 @@ export function renameCommands(
   if (!NAME_PATTERN.test(to)) return 'Letters, digits, - and _; a letter or _ first; 64 at most.';
   const isBox = card.kind === 'each';
   if (isBox && to.length > BOX_NAME_LENGTH_MAX)
-    return `The name of a For each has at most ${BOX_NAME_LENGTH_MAX} characters.`;
+    return `The name of a For each can have at most ${BOX_NAME_LENGTH_MAX} characters.`;
   const { list, item } = boxIds(to);
   const renames: readonly (readonly [NodeId, NodeId])[] = [
     [from, to],

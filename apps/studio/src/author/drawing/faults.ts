@@ -73,7 +73,9 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
       headline: ['This may be a token.', 'Say whether to keep it as a secret.'],
     };
   if ('$link' in chip)
-    return sketch.card(chip.$link)?.kind === 'wait' ? undefined : lost('Its wait is gone.');
+    return sketch.card(chip.$link)?.kind === 'wait'
+      ? undefined
+      : lost('Its wait no longer exists.');
   if (!isFieldChip(chip)) return undefined;
   const { node, isError } = originOf(chip);
   if (node === undefined)
@@ -85,7 +87,7 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
     return ids.indexOf(node) < ids.indexOf(card.id)
       ? undefined
       : lost(`${node} comes later in the box.`);
-  if (!drawing.ownerOf.has(node)) return lost('Its source is gone. Choose another field.');
+  if (!drawing.ownerOf.has(node)) return lost('Its source no longer exists. Choose another field.');
   if (!card.isReached) return undefined;
   if (drawing.precedence.edgeOfField(node, isError, card.entry) === undefined)
     return lost(`${node} does not come before ${card.id}${isError ? ' by Failed' : ''}.`);
@@ -103,8 +105,8 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
         headline: [
           `The field ${name} may be missing.`,
           sketch.mayGiveNull(node) && !isError
-            ? `Draw a line from “Timed out” of ${node}, or say what to take then.`
-            : 'Say what to take then.',
+            ? `Draw a line from “Timed out” of ${node}, or say which value to use then.`
+            : 'Say which value to use then.',
         ],
       }
     : undefined;
@@ -216,7 +218,7 @@ function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card)
       return { kind: 'empty', row, headline: [MISSING, ask] };
     const advice = document.places.has(edge.from)
       ? `${edge.from} does not come before ${id}.`
-      : 'Its source is gone. Choose another field.';
+      : 'Its source no longer exists. Choose another field.';
     const { name } = chipNameOf(chip, program);
     return {
       kind: 'chip',

@@ -102,7 +102,10 @@ function moveReleased(
 ): Edit {
   const after = orderingEdgesOf(sketch, id);
   if (after === undefined)
-    return `${id} comes from an earlier release, and would run in other cases after this edit. Take a new block from the library.`;
+    return (
+      `${id} comes from an earlier release, and this edit would change when it runs. Take a ` +
+      'new block from the library.'
+    );
   const hasErrorLine = sketch.document.edges.some((edge) => edge.from === id && isErrorEdge(edge));
   const stored: StoredForm = hasErrorLine ? { ...form, catchesFields: true } : form;
   const options = { ...optionsOf(node), arguments: { [FORM_PORT]: stored } };
@@ -238,7 +241,7 @@ function emptyPort({ document, drawing }: Sketch, node: NodeId, port: string): C
 /** The item of a box goes into this port of the function that it holds. */
 function itemCommands({ drawing }: Sketch, { node, box }: Card, port: string): Edit {
   const list = drawing.cardById.get(box ?? '')?.entry;
-  if (list === undefined) return 'Only what a For each holds has an item.';
+  if (list === undefined) return 'Only nodes inside a For each have an item.';
   const old = drawing.precedence
     .linesInto(node.id)
     .filter(({ parameter }) => parameter === port || parameter === node.each);
@@ -268,7 +271,7 @@ export function portFieldCommands(
       ? itemCommands(sketch, card, port)
       : 'A function gets the whole item.';
   if (from === PARTS)
-    return 'The query and the headers go into blocks. Pass them on with Make a value.';
+    return 'The query and the headers can be used only in blocks. Pass them on with Make a value.';
   const { precedence, portChips } = sketch.drawing;
   const brought = precedence.edgeOfField(from, isError, node.id);
   if (brought === undefined) return `${from} does not come before ${id}. Draw a line first.`;
@@ -292,7 +295,10 @@ export function portFieldCommands(
         sketch.callees?.get(calleeKey(node))?.optional.includes(port) === true
       : port === 'question';
   if (!isOptional && sketch.mayRunWithout(node.id, { node: from, isError }))
-    return `${id} can run without ${from}, and ${port} needs a value. Give it a fixed one for that case first.`;
+    return (
+      `${id} can run without ${from}, and ${port} needs a value. Give it a fixed value for ` +
+      'that case first.'
+    );
   // Without an edge that only orders, the field's edge alone would start the node.
   const ordering = lines.some(({ parameter }) => parameter === undefined)
     ? []

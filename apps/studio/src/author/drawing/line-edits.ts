@@ -52,14 +52,14 @@ export function connectCommands(sketch: Sketch, way: WayOut, to: string, port?: 
   const [source, target] = [outerCard(sketch, way.from), outerCard(sketch, to)];
   if (target === undefined) return 'Nothing comes before the start.';
   if (source?.outcomes.length === 0)
-    return 'A Respond has no way out: it answers when the run ends.';
+    return 'A Respond has no output: it answers when the run ends.';
   const from = sketch.exitOf(source?.id ?? START);
   if (from === undefined)
     return drawing.lines.some((line) => line.to === target.id && line.from !== START)
-      ? `${target.id} comes after the start already.`
+      ? `${target.id} already comes after the start.`
       : [setLoose(target.id, false)];
   if (source === target || drawing.precedence.before(from).has(target.id))
-    return `${target.id} comes before ${from}, so this line would close a circle.`;
+    return `${target.id} comes before ${from}, so this line would create a cycle.`;
   const output = way.output ?? source?.outcomes[0]?.output ?? {};
   const hasPorts = target.form === undefined && target.id === to;
   const end = { node: target.entry, parameter: hasPorts ? port : undefined };

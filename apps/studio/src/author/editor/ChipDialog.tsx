@@ -131,7 +131,7 @@ function NewPackage({ saved, code, onClose }: Props) {
     <ActionDialog title="Add a package" action="Import" perform={perform} onClose={onClose}>
       <Field
         label="Name on npm"
-        hint="This writes its import. The next run installs it."
+        hint="This adds the import. The next run installs it."
         placeholder="zod"
         isMono
         autoFocus
@@ -411,7 +411,7 @@ function Environment({ saved, onClose }: Props) {
       ]),
     );
     if (Object.hasOwn(env, '') || Object.keys(env).length < filled.length)
-      return 'Each variable needs a name of its own.';
+      return 'Each variable needs a unique name.';
     return saveWith(backend, saved, { env });
   };
   return (

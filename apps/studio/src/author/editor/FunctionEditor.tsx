@@ -91,8 +91,8 @@ function PublishedWarnings({ saved }: Pick<FunctionEditorProps, 'saved'>) {
       <WarningList
         title={
           isDirty
-            ? 'The published version uses what does not exist here'
-            : 'Uses what does not exist here'
+            ? 'The published version uses APIs that do not exist here'
+            : 'Uses APIs that do not exist here'
         }
         warnings={saved.warnings}
       />

@@ -167,7 +167,7 @@ test('the Responds give the response, have no way out, and two that can both run
   const respond = { block: 'respond', status: 200 };
   const drawer = drawn(['big', BIG], ['yes', respond, 'big Yes'], ['no', respond, 'big No']);
   expect([bodyOf(drawer).respondWith, drawer.faults]).toEqual([['yes', 'no'], []]);
-  expect(drawer.add('late', put(), 'yes')).toContain('no way out');
+  expect(drawer.add('late', put(), 'yes')).toContain('no output');
   drawer.add('always', respond);
   expect(drawer.faults).toEqual(['always responses']);
   drawer.remove('always', 'yes', 'no');
@@ -197,7 +197,7 @@ test('an error is a field only behind Failed', async () => {
   });
   expect(drawer.faults).toEqual(['done chip']);
   expect(drawer.sketch.card('pay').outcomes.map(({ label }) => label)).toEqual(['Done', 'Failed']);
-  expect(connectCommands(drawer.sketch, { from: 'alert' }, 'pay')).toContain('circle');
+  expect(connectCommands(drawer.sketch, { from: 'alert' }, 'pay')).toContain('cycle');
 });
 
 describe('For each', () => {
@@ -235,7 +235,7 @@ describe('For each', () => {
     expect(drawer.faults).toEqual(['all row']);
     drawer.add('all-item', { function: 'wrap' }, box);
     expect(drawer.sketch.card('all').node).toMatchObject({ function: 'wrap', each: 'x' });
-    expect(drawer.add('keep', put(), box)).toContain('no blocks');
+    expect(drawer.add('keep', put(), box)).toContain('cannot also hold blocks');
     drawer.remove('all-item');
     expect(drawer.add('keep', put(), box)).toBeUndefined();
   });

@@ -346,7 +346,7 @@ test('a block that the example passes by says that it would fail, unless an If t
     drawer.add('tell', { block: 'respond', status: 200, body: { $field: 'read' } }, 'it Yes');
     return (await drawer.play({ body: {} })).cards.get('tell').doubt;
   };
-  expect(await doubtBehind(field('preview'))).toBe('On this way: The field hits is missing.');
+  expect(await doubtBehind(field('preview'))).toBe('On this path: The field hits is missing.');
   expect(await doubtBehind({ $field: 'read' })).toBeUndefined();
 });
 

@@ -38,7 +38,7 @@ test('a mocked For each has no items, in a run and in the example', async () => 
 
 test.each([
   [[{ id: 1 }, { id: 1 }], 'both have "1"'],
-  [[{ id: 1 }, {}], 'item 1 has no number'],
+  [[{ id: 1 }, {}], 'item 1 has neither a number'],
   [[{ id: 1 }, { id: 2 }], undefined],
 ])('the items %j, told apart by id, fail with %j', async (list, words) => {
   const drawer = boxWith(list, ['mail', POST]);

@@ -51,7 +51,7 @@ test('a box refuses Only if new and Find keys, and offers no field of a merge', 
   const [box, put] = [{ kind: 'box', box: 'all' } as const, { block: 'put', key: 'k', value: 1 }];
   expect(drawer.add('find', BLANK_FORMS.find, box)).toContain('before the For each');
   drawer.add('put', put, box);
-  expect(drawer.change('put', { ...put, onlyIfNew: true })).toContain('does not fit');
+  expect(drawer.change('put', { ...put, onlyIfNew: true })).toContain('cannot be used in');
   drawer.add('count', COUNT, box);
   drawer.add('total', { block: 'get', key: 'seats' }, 'all');
   const { cards } = await drawer.play({});

@@ -70,7 +70,7 @@ export function ExampleHeadline() {
       <div className={styles['line']}>
         <Words
           tone="amber"
-          lead={`A run that comes to ${doubted} would fail.`}
+          lead={`A run that reaches ${doubted} would fail.`}
           rest={error.message}
         />
         <Button onPress={() => openPanel(doubted, error.at?.join('.'))}>Show it</Button>

@@ -82,7 +82,7 @@ function clausesOf(sketch: Sketch, card: Card, played: CardPreview): string[] {
     if (card.node.wait?.timeoutMs === 0) return [];
     const taken = card.outcomes.filter(({ id }) => played.taken.has(id));
     if (taken.some(({ output }) => isTimeoutEdge(output)))
-      return ['waits in vain', ...(taken.some(continues) ? ['continues with null'] : [])];
+      return ['times out', ...(taken.some(continues) ? ['continues with null'] : [])];
     const answer = taken.find(({ label }) => !['', 'Done', ANSWERED].includes(label));
     return [answer === undefined ? `waits at ${card.id}` : `waits for ${answer.label}`];
   }

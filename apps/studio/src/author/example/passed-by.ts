@@ -24,7 +24,7 @@ export function failureOnItsWay(
     .values()
     .flatMap((one) => (one.form?.block === 'if' ? chipsInForm(one.form) : []))
     .some((chip) => isFieldChip(chip) && originOf(chip).node === source);
-  return source === undefined || isTested ? undefined : `On this way: ${error.message}`;
+  return source === undefined || isTested ? undefined : `On this path: ${error.message}`;
 }
 
 /**

@@ -95,9 +95,7 @@ const HEADER = /^\s*([\w!#$%&'*+.^`|~-]+)\s*:\s*(.*?)\s*$/u;
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '');
 
 export const headersError = (text: string): string | undefined =>
-  linesOf(text).every((line) => HEADER.test(line))
-    ? undefined
-    : 'One on each line, as Name: value.';
+  linesOf(text).every((line) => HEADER.test(line)) ? undefined : 'One per line, as Name: value.';
 
 export const headersOf = (text: string): Members =>
   Object.fromEntries(

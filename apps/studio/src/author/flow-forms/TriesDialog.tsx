@@ -38,8 +38,7 @@ export function TriesDialog({ nodes }: { readonly nodes: readonly DagNode[] }) {
     >
       <Field label="Tries" isMono autoFocus isSelectedAtFirst value={text} onChange={setText} />
       <p>
-        A node that fails is called again after a pause. A request that a failed try has sent is
-        sent again.
+        A node that fails is called again after a pause. Requests from a failed try are sent again.
       </p>
     </ActionDialog>
   );

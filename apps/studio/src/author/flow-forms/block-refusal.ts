@@ -21,8 +21,10 @@ export function blockRefusal(
     if (source === undefined) continue;
     const isStart = blockOf(source) === 'receive' || storedFormOf(source)?.block === 'parts';
     return isStart
-      ? `${node.id} uses a field of the request, which does not reach into a sub-DAG. Leave ${node.id} out.`
-      : `${node.id} uses a field of ${source.id}, and fields do not pass the border of a sub-DAG. Select both, or neither.`;
+      ? `${node.id} uses a field of the request, which is not available in a sub-DAG. Leave ` +
+          `${node.id} out.`
+      : `${node.id} uses a field of ${source.id}, and fields cannot cross the boundary of a ` +
+          'sub-DAG. Select both, or neither.';
   }
   return undefined;
 }

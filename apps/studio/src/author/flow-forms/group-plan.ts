@@ -64,7 +64,8 @@ function exitRefusal(inner: DagDocument, exits: readonly DagEdge[]): string | un
   if (early !== undefined)
     return `A sub-DAG passes on only the result of its last node, but ${early.to} follows ${early.from}. Select ${early.to} too, or leave ${early.from} out.`;
   return last.length > 1
-    ? `A sub-DAG passes on one result, but these nodes end in ${namesText(last)}. Select the nodes behind them too.`
+    ? `A sub-DAG passes on one result, but these nodes end in ${namesText(last)}. Select the ` +
+        'nodes after them too.'
     : undefined;
 }
 

@@ -63,7 +63,7 @@ export function loopRefusal(
   const { from: last, value } = backEdge;
   const loop = loopOf(document, backEdge);
   if (value !== undefined)
-    return `A round gets the whole result of the one before. Use an output that carries all of it.`;
+    return 'A round gets the whole result of the previous round. Use an output that carries all of it.';
   if (loop.nodes.length === 1)
     return loop.nodes[0]?.each === undefined
       ? undefined

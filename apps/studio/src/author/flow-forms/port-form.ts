@@ -51,7 +51,7 @@ export function portErrorsOf(node: DagNode, port: string, form: PortForm) {
   const typed = readTyped(form.fixed);
   const isLong = JSON.stringify(argumentsOf(node, port, form.fixed)).length > lengthMax;
   const lengthError = isLong
-    ? `A node’s defaults have at most ${lengthMax} characters.`
+    ? `A node’s defaults can have at most ${lengthMax} characters.`
     : undefined;
   return {
     fixed: typed.kind === 'refused' ? typed.reason : lengthError,

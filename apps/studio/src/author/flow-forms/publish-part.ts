@@ -31,7 +31,8 @@ export function draftRefusal(backend: Backend, part: DagDocument): string | unde
   );
   return (
     changed &&
-    `A sub-DAG runs the published code, and ${changed} has a draft. Publish or discard that first.`
+    `A sub-DAG runs the published code, and ${changed} has a draft. Publish or discard the ` +
+      'draft first.'
   );
 }
 

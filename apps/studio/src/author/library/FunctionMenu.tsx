@@ -58,8 +58,7 @@ async function rename(
   const response = await renameFunction(backend, from, to, ifUnchanged(seen));
   if (response.ok) followFunctionRename(backend, from, to);
   await catchUp(backend);
-  if (isConflict(response))
-    return `Somebody else has just changed ${from}. Rename it all the same?`;
+  if (isConflict(response)) return `Somebody else just changed ${from}. Rename it anyway?`;
   return response.ok ? undefined : response.problem.detail;
 }
 
@@ -107,8 +106,8 @@ export function FunctionMenu({ name }: { readonly name: FunctionName }) {
             onChange={setWanted}
             hint={
               isNew
-                ? 'The nodes that call it follow.'
-                : 'Its versions and runs go along, and the DAGs that call it are updated.'
+                ? 'The nodes that call it are updated.'
+                : 'It keeps its versions and runs, and the DAGs that call it are updated.'
             }
           />
         </ActionDialog>

@@ -76,7 +76,7 @@ export function UpdateBlocks() {
           onClose={() => setShown(undefined)}
         >
           <p>
-            An earlier release has drawn these blocks. They run as before until you publish the
+            These blocks come from an earlier release. They run as before until you publish the
             update.
           </p>
           <ul className={styles['fixes']}>

@@ -20,6 +20,6 @@ export function onFailureOf(form: HandlerForm): OnFailure | null | string {
   if (when === '') return { [form.handlerKind]: name };
   const parsed = parseCondition(when);
   if (!parsed.ok) return `${parsed.reason}.`;
-  if (parsed.condition.about !== 'error') return "The handler's condition has to be about error.";
+  if (parsed.condition.about !== 'error') return "The handler's condition must test error.";
   return { [form.handlerKind]: name, when };
 }

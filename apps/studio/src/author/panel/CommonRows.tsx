@@ -74,8 +74,8 @@ function Tries({ node }: NodeProps) {
       {retry !== undefined && (
         <>
           <Hint>
-            The pause doubles with each try, up to a minute. A request that a failed try has sent is
-            sent again.
+            The pause doubles with each try, up to a minute. Requests from a failed try are sent
+            again.
           </Hint>
           <LiveField
             label="Try again only when"
@@ -239,7 +239,7 @@ function Mock({ node }: { readonly node: string }) {
       <LiveField
         label={`Mock the result of ${node}`}
         isLabelHidden
-        placeholder="JSON, or a text"
+        placeholder="JSON or text"
         hint="With a mock, your runs do not call the node."
         value={mock}
         check={(text) => {
@@ -318,7 +318,8 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
             Shield this node
           </Check>
           <Hint>
-            Once it has begun, a cancellation waits for the next checkpoint or the run’s end.
+            Once this node has started, a cancellation waits for the next checkpoint or the run’s
+            end.
           </Hint>
         </>
       )}

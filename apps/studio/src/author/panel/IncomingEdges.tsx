@@ -17,13 +17,14 @@ const CHOICES: readonly Choice<'true' | 'undefined' | 'false'>[] = [
   {
     id: 'undefined',
     label: 'As drawn',
-    description: 'Another line to the node, or to the same port, may stand in.',
+    description: 'Another line to the node, or to the same port, can take its place.',
   },
   { id: 'true', label: 'Required', description: 'The node is skipped without this line.' },
   {
     id: 'false',
     label: 'Not required',
-    description: 'Beside a required line, the node waits for this one but can do without it.',
+    description:
+      'If another line is required, the node waits for this line but can run without it.',
   },
 ];
 

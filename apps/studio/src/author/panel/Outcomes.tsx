@@ -41,13 +41,13 @@ import { focusIn, useAskedRow } from '../panel-parts/use-asked-row.ts';
 import styles from './Panel.module.css';
 
 const KINDS: readonly { id: OutputKind; label: string; meaning: string }[] = [
-  { id: 'when', label: 'When', meaning: 'if this holds of its result' },
+  { id: 'when', label: 'When', meaning: 'if this is true for its result' },
   { id: 'else', label: 'Otherwise', meaning: 'if it succeeds and none of its conditions holds' },
   { id: 'error', label: 'Failed', meaning: 'if it fails. The failed call leaves no writes' },
   {
     id: 'timeout',
     label: 'Timed out',
-    meaning: 'if nobody answers in time. No other continues then',
+    meaning: 'if nobody answers in time. No other outcome continues then',
   },
   { id: 'always', label: 'Always', meaning: 'whenever it succeeds' },
 ];
@@ -146,7 +146,7 @@ function Targets({ node, output }: { readonly node: NodeId; readonly output: Out
   }
   return (
     <>
-      {edges.length === 0 && <Hint>It leads nowhere yet, and is not published so.</Hint>}
+      {edges.length === 0 && <Hint>It leads nowhere yet, so it will not be published.</Hint>}
       {edges.map((edge) => {
         const label = `Disconnect ${node} from ${edge.to}`;
         return (

@@ -95,7 +95,7 @@ function PortOptions({ card: { node, box }, port }: PortProps) {
           onChange={($ref) => change(port, { fixed: $ref ? JSON.stringify({ $ref }) : '' })}
         />
       </div>
-      <Hint>It counts unless a line or the caller gives one.</Hint>
+      <Hint>This value is used unless a line or the caller provides one.</Hint>
       {box === undefined && (
         <Check
           isOn={form.isEach}

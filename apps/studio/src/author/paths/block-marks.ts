@@ -30,8 +30,10 @@ export function lateResponseMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     .map((wait) => ({
       ...{ kind: 'late-response', node, subject: wait, fixes: [] },
       headline: ['Nobody gets this response', `in a run that waits at ${wait}`],
-      title: `The caller has 202 from ${wait} on`,
-      text: `An endpoint answers 202 as soon as its run waits, so the ${form.status} of ${node} is never sent then. Respond only on a way without a wait.`,
+      title: `The caller gets 202 at ${wait}`,
+      text:
+        `An endpoint answers 202 as soon as its run waits, so the ${form.status} of ${node} ` +
+        'is never sent then. Respond only on a path without a wait.',
     }));
 }
 

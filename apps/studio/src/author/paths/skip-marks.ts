@@ -113,7 +113,7 @@ export function noValueMarks(paths: PathAnalysis, node: NodeId): Mark[] {
       ...{ kind: 'no-value', node, subject: `.${parameter}`, missing: line },
       headline: [isAsking ? `${node} has nothing to pass on` : notRunText([node]), situation],
       title: `\`${parameter}\` lacks a value on one path`,
-      text: `${capital(situation)}, ${node} is told to run, but no line brings its \`${parameter}\`.`,
+      text: `${capital(situation)}, ${node} is triggered, but no line brings its \`${parameter}\`.`,
       fixes: [
         {
           kind: 'edit',

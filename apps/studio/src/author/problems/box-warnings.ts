@@ -24,7 +24,7 @@ function orderWarningOf(box: Card): Warning | undefined {
     kind: 'item-order',
     headline: [
       'Items write keys in any order.',
-      'If two of them have one key, the last item may not win.',
+      'If two of them write the same key, the last item may not win.',
     ],
     fixes: [
       {

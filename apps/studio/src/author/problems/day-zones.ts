@@ -18,7 +18,7 @@ export function dayZoneWarnings(sketch: Sketch, triggers: Surroundings['triggers
       kind: 'day-zone',
       card: id,
       headline: [
-        `The start day is that of ${other}.`,
+        `The start day is the day in ${other}.`,
         `The schedule runs in ${zone}, where it can be another day.`,
       ],
       fixes: [{ label: 'Use the schedule’s zone', edit: (now) => zoneCommands(now, zone) }],

@@ -65,7 +65,8 @@ export function racingDeleteWarnings(sketch: Sketch): CardFinding[] {
       card: card.id,
       headline: [
         'This delete can lose an update.',
-        `What another run writes after ${reader.id} has read is deleted unseen.`,
+        `Anything that another run writes after ${reader.id} has read the key is deleted ` +
+          'without being seen.',
       ],
     };
   });

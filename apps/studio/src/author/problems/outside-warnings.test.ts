@@ -108,7 +108,7 @@ test.each<[FormValue, Parameters<typeof dagWith>, string | undefined]>([
   [
     'ship',
     ['approve', CHOICES, undefined],
-    'The runs of orders have no names. They get one in the panel of its start.',
+    'The runs of orders have no names. You can name them in the panel of its start.',
   ],
   ['ship', ['approve', { answer: ['hold'] }, 'a.b'], '`approve` takes only the choices hold.'],
   ['ship', ['approve', { answer: 'yes-no' }, 'a.b'], '`approve` takes Yes or No.'],

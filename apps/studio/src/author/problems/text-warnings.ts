@@ -48,11 +48,11 @@ const fieldInJson: Check = (slot) => {
     return undefined;
   return isOutsideJson(slot)
     ? [
-        'A field stands inside typed JSON, where it cannot be escaped.',
+        'A field is inside typed JSON, where it cannot be escaped.',
         'A quote in its value would break or change that JSON. Send a JSON body if the service takes one, or build the text in a function.',
       ]
     : [
-        'A field stands inside typed JSON, so all of that is one text.',
+        'A field is inside typed JSON, so the whole value is treated as text.',
         'Make it an object or a list, and put the field into a row.',
       ];
 };
@@ -65,11 +65,11 @@ const jsonAsText: Check = (slot) => {
   if (parsed.ok && slot.at.length > 1 && text.trim() === text) return undefined;
   return parsed.ok || parsed.cause !== 'syntax'
     ? [
-        'This looks like JSON, but it is kept as one text.',
+        'This looks like JSON, but it is kept as plain text.',
         'For an object or a list, clear the field and paste the JSON again.',
       ]
     : [
-        'This looks like JSON, but it is not valid, so it is kept as one text.',
+        'This looks like JSON, but it is not valid, so it is kept as plain text.',
         `It ${parsed.reason}`,
       ];
 };
@@ -102,7 +102,10 @@ const outerSpace: Check = (slot) => {
 
 const padding: Check = ({ text }) =>
   text.includes(PADDING)
-    ? ['A text has an invisible character, U+200B.', 'Its field shows it as a red dot. Delete it.']
+    ? [
+        'The text contains an invisible character, U+200B.',
+        'Its field shows it as a red dot. Delete it.',
+      ]
     : undefined;
 
 const wideDigits: Check = ({ text, hasChips }) =>

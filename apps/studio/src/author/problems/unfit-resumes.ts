@@ -19,7 +19,7 @@ export const resumesAmong = (nodes: readonly DagNode[]): Resume[] =>
 /** The reason why no run of `dag` would take the answer. */
 function misfitOf({ wait: id, answer }: Resume, dag: Dag): string | undefined {
   if (dag.runName === undefined)
-    return `The runs of ${dag.name} have no names. They get one in the panel of its start.`;
+    return `The runs of ${dag.name} have no names. You can name them in the panel of its start.`;
   const wait = dag.nodes.find((node) => node.id === id)?.wait;
   // A path leads to a wait of a sub-DAG, which is not among the nodes.
   if (!/^[\w-]+$/u.test(id)) return undefined;

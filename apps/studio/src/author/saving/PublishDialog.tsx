@@ -189,11 +189,11 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
         {signatures.map(({ name, before, after }) => (
           <p key={name}>
             The parameters of <strong>{name}</strong> change from <code>({before.join(', ')})</code>{' '}
-            to <code>({after.join(', ')})</code>. Programs that pass the old names must follow.
+            to <code>({after.join(', ')})</code>. Programs that pass the old names must be updated.
           </p>
         ))}
         {warnings && (
-          <WarningList title="The draft uses what does not exist here" warnings={warnings} />
+          <WarningList title="The draft uses APIs that do not exist here" warnings={warnings} />
         )}
         <DagWarnings
           warnings={dagWarnings}

@@ -26,9 +26,7 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
   return (
     <Dialog
       title={
-        isDeleted
-          ? `Somebody else has deleted ${name}`
-          : `The server has another version of ${name}`
+        isDeleted ? `Somebody else deleted ${name}` : `The server has another version of ${name}`
       }
       isOpen
       isWide={!isDeleted}
@@ -48,8 +46,8 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
       ) : (
         <div className={styles['form']}>
           <p>
-            Yours is a draft. If you publish it, the other stays under Changes. To combine the two,
-            cancel and edit yours.
+            Yours is a draft. If you publish it, the server’s version stays under Changes. To
+            combine the two, cancel and edit yours.
           </p>
           <SideBySide
             sides={[
@@ -120,7 +118,7 @@ function Discard({ question: { names, unpublished }, choose }: Asking<DiscardQue
         Your changes to <strong>{names.join(', ')}</strong> are lost, and you see what is published.
         The runs of the draft keep their code.
         {unpublished.length > 0 &&
-          ` New functions go with their nodes here: ${unpublished.join(', ')}.`}
+          ` These new functions are removed with their nodes: ${unpublished.join(', ')}.`}
       </p>
     </Dialog>
   );

@@ -7,7 +7,8 @@ import { reloadQueries } from '../../base/backend/queries.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 
-export const TOO_SIMPLE = 'A request fails if its response has so simple a secret in it.';
+export const TOO_SIMPLE =
+  'A request fails if its response happens to contain such a simple secret.';
 
 /** `PAY_TOKEN` for `api.pay.example`, with a number if that is taken. */
 export function secretNameFor(host: string | undefined, taken: readonly string[]): string {
@@ -31,7 +32,7 @@ export async function storeSecret(
   const isTaken = stored.value.some((one) => one.name === name);
   const response = isTaken ? undefined : await putSecret(backend, name, { value, hosts: [host] });
   await reloadQueries(backend);
-  if (response === undefined) return `There is a secret ${name} already.`;
+  if (response === undefined) return `The secret ${name} already exists.`;
   return response.ok ? undefined : response.problem.detail;
 }
 

@@ -23,7 +23,7 @@ const OF_NUMBERS = [
 const HINTS = {
   number: 'The text "17" becomes the number 17.',
   count: 'The number of its items.',
-  lines: 'A text with one line for each item.',
+  lines: 'Text with one line for each item.',
   sum: 'An empty list has the sum 0.',
   smallest: 'For an empty list it counts as missing.',
   largest: 'For an empty list it counts as missing.',
@@ -34,7 +34,7 @@ function exampleText(value: unknown, reading: Reading): string {
   try {
     return ` In the example: ${shortText(readAs(value, reading, ''))}.`;
   } catch {
-    return ' The example fails at it.';
+    return ' The example fails on it.';
   }
 }
 

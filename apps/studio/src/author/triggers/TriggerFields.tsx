@@ -330,12 +330,13 @@ const changeChoices = [
   {
     id: 'newest',
     label: 'Only the newest state',
-    description: 'One run at a time for each key. Changes during a run become one more.',
+    description:
+      'One run at a time for each key. Changes during a run are combined into one more run.',
   },
   {
     id: 'each',
     label: 'Each change',
-    description: 'One run for each, in no order, with its cause and the value before.',
+    description: 'One run per change, in any order, with its cause and the previous value.',
   },
 ] as const;
 
@@ -403,7 +404,7 @@ export function FailureFields({ form, change }: FieldsProps) {
         onChange={(id) => change({ watched: find(id) })}
       />
       <p>
-        A failure that no handler takes on starts a run, at most one a minute for each cause. The
+        A failure that no handler handles starts a run, at most one a minute for each cause. The
         failed run can still be retried.
       </p>
     </Row>

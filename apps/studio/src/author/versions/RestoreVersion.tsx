@@ -38,12 +38,15 @@ export function RestoreVersion<T extends Definition>({
     const breaks = preview?.value.breaks ?? [];
     if (breaks.some((dag) => !warnedOf.includes(dag))) {
       setWarnedOf(breaks);
-      return `Version ${version} has other parameters, which breaks ${breaks.join(', ')}. Restore it all the same?`;
+      return (
+        `Version ${version} has other parameters, which breaks ${breaks.join(', ')}. Restore ` +
+        'it anyway?'
+      );
     }
     const warnings = preview?.value.dagWarnings?.map(({ plain, detail }) => plain ?? detail) ?? [];
     if (warnings.some((warning) => !warnedOf.includes(warning))) {
       setWarnedOf(warnings);
-      return `${warnings.join(' ')} Restore it all the same?`;
+      return `${warnings.join(' ')} Restore it anyway?`;
     }
     const response = await of.restore(backend, name, old.value, seen);
     if (response.ok) changeQuery({ from: undefined, to: undefined, deleted: undefined });

@@ -51,11 +51,12 @@ function originOf(parameter: string, place: Place | undefined): string | undefin
 /** Why a run has no inputs for the node, if that is so. */
 function absenceText({ record, node, ran, missing }: NodeOfRun): string | undefined {
   if (keptArguments(record) === undefined)
-    return 'The history has not kept the inputs of that run.';
+    return 'The history did not keep the inputs of that run.';
   if (ran?.startedAt !== undefined || record.status === 'running') return undefined;
   return (
     missing ??
-    `${node} did not start in that run. It has what the request brought, and the results beside it.`
+    `${node} did not start in that run. Its inputs come from the request and from the other ` +
+      'nodes’ results.'
   );
 }
 

@@ -41,7 +41,7 @@ export function Truncated({ beginning, run, onRepeated }: TruncatedProps) {
     <div className={styles['truncated']}>
       <details>
         <summary>
-          <strong>Truncated.</strong> The run has kept only its beginning.
+          <strong>Truncated.</strong> The run kept only the beginning of this value.
         </summary>
         <pre>{beginning.slice(0, PREVIEW_LENGTH_MAX)}…</pre>
       </details>

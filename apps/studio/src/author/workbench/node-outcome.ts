@@ -15,7 +15,7 @@ export interface Outcome {
 
 export function outcomeOf({ record, node, ran }: Omit<NodeOfRun, 'requests'>): Outcome {
   if (record.error?.type === 'request-held' && ran?.status !== 'succeeded')
-    return { kind: 'held', text: 'It has stopped at a request that was not sent.' };
+    return { kind: 'held', text: 'It stopped at a request that was not sent.' };
   const failure = runFailureOf(undefined, record, new Map());
   const isAlone = record.dag === undefined;
   const own = isAlone || topNodeOf(failure?.node ?? '') === node ? failure : undefined;

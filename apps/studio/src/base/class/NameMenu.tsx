@@ -77,8 +77,8 @@ export function NameMenu({ me }: { readonly me: PersonDetail }) {
         </button>
         {isPolling && (
           <small>
-            Slower connection: this browser or network lets no WebSocket through. You follow and
-            answer as usual, up to a second later.
+            Slower connection: this browser or network blocks WebSockets. You follow and answer as
+            usual, up to a second later.
           </small>
         )}
       </div>

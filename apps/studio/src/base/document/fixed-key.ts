@@ -62,4 +62,5 @@ export const fixedKeysOf = ({ nodes }: DagShape): FixedKey[] =>
   });
 
 export const FIXED_KEY_EFFECT =
-  'is the same in all runs. The service would act for the first, and give all others that answer.';
+  'is the same in all runs. The service would act only on the first request, and give the ' +
+  'same answer to all others.';

@@ -47,7 +47,7 @@ function Counts({
         <strong>
           {countText(keys, 'key')} and {countText(invocations, 'run')}
         </strong>{' '}
-        leave the store, the history and all later backups. This cannot be undone.
+        are removed from the store, the history and all later backups. This cannot be undone.
       </p>
       {gone !== undefined && (
         <ul className={styles['gone']}>
@@ -103,8 +103,8 @@ export function ForgetDialog({ what, body: given, onClose }: ForgetDialogProps) 
       onClose={onClose}
     >
       <p>
-        A key goes with its past and the runs that touched it. A run goes with its retries, its
-        handler and the runs that it has started.
+        Forgetting a key also removes its history and the runs that touched it. Forgetting a run
+        also removes its retries, its handler and the runs that it started.
       </p>
       {(hasShared === true || body.own !== undefined) && (
         <label className={styles['option']}>

@@ -82,7 +82,7 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
       )}
       {preview?.keys === 0 && staying > 0 ? (
         <Notice tone="info">
-          Its data is not copied: that space has its {countText(staying, 'key')} already, and
+          Its data is not copied: that space already has its {countText(staying, 'key')}, and
           nothing is overwritten.
         </Notice>
       ) : preview?.keys === 0 ? (
@@ -100,8 +100,8 @@ function CopyForm({ dag, source, targets, person, onClose }: CopyFormProps) {
       )}
       {hasData && staying > 0 && preview?.keys !== 0 && (
         <Notice tone="info">
-          Nothing is overwritten: that space has {countText(staying, 'key')} with another value
-          already.
+          Nothing is overwritten: that space already has {countText(staying, 'key')} with a
+          different value.
         </Notice>
       )}
       {isUnsaved && <Notice tone="warning">Your draft is not copied. Publish it first.</Notice>}

@@ -162,7 +162,7 @@ function needCaption(copy: VersionVector, need: VersionVector, isServed: boolean
     };
   const text = isServed
     ? 'No arrow points at the need, so it is served.'
-    : 'But the run must get that very version.';
+    : 'But the run must get exactly that version.';
   return { tone, title: 'The copy covers the need', text };
 }
 

@@ -3,7 +3,7 @@
 export const CANCELLATION_PENDING = 'It was cancelled, and failed before that took effect.';
 
 const ADVICE: Readonly<Record<string, string>> = {
-  'missed-resume': 'A value was dropped, so look at the run that was to get it.',
+  'missed-resume': 'A value was dropped, so check the run that should have received it.',
 };
 
 /** The next step for this `type` in `needsPerson`, unless its message names that. */

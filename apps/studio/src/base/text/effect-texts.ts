@@ -64,7 +64,7 @@ export function repeatWarning({ requests, unknown }: InvocationEffects): string 
   );
   const risky = repeated.filter(isRiskyToRepeat);
   if (risky.length === 0 && unknown.requests !== undefined)
-    return 'It is unknown what this run has sent, so a retry may send something a second time.';
+    return 'It is not known what this run sent, so a retry may send something a second time.';
   const [first, ...others] = risky.length > 0 ? risky : repeated;
   if (first === undefined) return undefined;
   const more = others.length > 0 ? ` and ${countText(others.length, 'other request')}` : '';

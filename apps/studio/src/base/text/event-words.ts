@@ -441,5 +441,5 @@ export function omittedWords(
     ...(messages > 0 ? [countText(messages, 'message')] : []),
     ...(requests > 0 ? [countText(requests, 'request')] : []),
   ];
-  return `Counted, but not told one by one: ${parts.join(' and ')}`;
+  return `Counted, but not listed individually: ${parts.join(' and ')}`;
 }

@@ -39,8 +39,7 @@ export function fetchText(record: FetchRecord): string {
   if (notSent === 'held' && record.error === 'request-held')
     return `The dry run holds ${request} of ${node}`;
   if (notSent === 'held') return `${request} of ${node} is not sent`;
-  if (record.error === 'interrupted')
-    return `A fault has interrupted an earlier ${request} of ${node}`;
+  if (record.error === 'interrupted') return `A fault interrupted an earlier ${request} of ${node}`;
   return record.error === 'aborted' || record.error === 'unanswered'
     ? `${node} gives up ${request}`
     : `${node} gets ${outcome} for ${request}`;
@@ -49,9 +48,9 @@ export function fetchText(record: FetchRecord): string {
 export function fetchExplanation(record: FetchRecord): string {
   const { status, error = '', bytes, durationUs, replayed } = record;
   if (error === 'retry-does-not-fit')
-    return 'Nothing was sent: it does not fit a request of an earlier attempt or run.';
+    return 'Nothing was sent: it does not match a request of an earlier attempt or run.';
   if (record.notSent === 'recorded')
-    return 'Nothing was sent: it got the response that an equal request has had before.';
+    return 'Nothing was sent: it reused the response to an identical earlier request.';
   if (record.notSent === 'held' && error === 'unanswered')
     return 'Nothing was sent: the call ended first.';
   if (record.notSent !== undefined) return 'Nothing was sent: this is a dry run.';

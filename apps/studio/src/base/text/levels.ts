@@ -77,8 +77,9 @@ export const levelsOfTask = (): readonly LevelWords[] =>
 
 /** Explains which values a put replaces at the levels that keep concurrent writes. */
 export const putRule =
-  'Where concurrent writes are kept, a put replaces what its run has read of the key, else what its cache ' +
-  'holds. Puts one after the other leave one value; only those made at the same time stand side by side.';
+  'Where concurrent writes are kept, a put replaces what its run has read of the key, else ' +
+  'what its cache holds. Puts one after the other leave one value; only concurrent puts are ' +
+  'kept as siblings.';
 
 export function isConsistencyLevel(text: unknown): text is ConsistencyLevel {
   return levels.some((entry) => entry.level === text);

@@ -30,9 +30,9 @@ export const RUN_WORDS = {
 
 /** `undefined` unless the run has stopped itself. The long reason then stands below the headline. */
 export function stoppedHeadline({ type, node = 'The run' }: RunFailure): string | undefined {
-  if (type === 'request-held') return `${node} has stopped at a request that was not sent.`;
+  if (type === 'request-held') return `${node} stopped at a request that was not sent.`;
   return type === 'retry-does-not-fit'
-    ? `${node} has stopped: it does not fit what the run has done before.`
+    ? `${node} stopped: it does not match what the run did before.`
     : undefined;
 }
 

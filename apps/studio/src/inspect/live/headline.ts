@@ -63,14 +63,15 @@ function lossHeadline(traffic: Counted, { key, count, listed }: Loss): Headline 
 
 const DOUBTS = {
   failed: undefined,
-  unjudged: 'Not every run is judged, so a loss may be among the others.',
+  unjudged: 'Not every run is judged, so the other runs may have lost updates.',
   behind: 'Judging has fallen behind. The verdict comes once it keeps up, or the traffic ends.',
   'no-overlap':
     'No two of these runs overlapped, so that proves nothing. Send traffic with several callers.',
 };
 
 function otherKeyText(about: string, noun: Kept['noun']): string {
-  const advice = noun === 'merge' ? ' If these merges take its place, check its readers.' : '';
+  const advice =
+    noun === 'merge' ? ' If these merges replace that key, check the code that reads it.' : '';
   return `No update of ${about} was seen, so that proves nothing about it.${advice}`;
 }
 
@@ -175,7 +176,7 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
       tone: 'calm',
       figure: { text: `${countText(runs, 'run')} of the draft`, href: runsOf(traffic) },
       ending: 'ended, and none failed.',
-      note: 'None was seen to change a key that it reads, so there is nothing to judge.',
+      note: 'No run was seen to change a key that it reads, so there is nothing to judge.',
     };
   const { hits, stale, all } = readsOf(nodes);
   if (stale > 0) {

@@ -32,7 +32,7 @@ function wordsOf(action: Action, rows: readonly Row[]): readonly [verb: string, 
   }
   return action.type === 'retry'
     ? ['Retry', 'Each continues from its last checkpoint, with the code that is published now.']
-    : ['Dismiss', 'They leave this list, and what they have committed stays. You can undo this.'];
+    : ['Dismiss', 'They leave this list, and what they committed stays. You can undo this.'];
 }
 
 interface ConfirmManyProps {

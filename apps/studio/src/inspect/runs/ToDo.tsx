@@ -46,7 +46,7 @@ export function ToDo({
       ))}
       {shown.groups.length === 0 && (
         <p className={page['empty']}>
-          Runs that wait for an answer, have failed or need a look appear here, grouped by cause.
+          Runs that wait for an answer, have failed or need attention appear here, grouped by cause.
         </p>
       )}
       {list.omitted > 0 && (
@@ -59,10 +59,10 @@ export function ToDo({
       )}
       {(list.hidden ?? 0) > 0 && (
         <p className={styles['settled']}>
-          {countText(list.hidden ?? 0, 'failure is', 'failures are')} not shown: a handler has
-          cleaned up, or the platform has refused the call.
+          {countText(list.hidden ?? 0, 'failure is', 'failures are')} not shown: a handler cleaned
+          up, or the platform refused the call.
           {(list.concerns ?? 0) > 0 &&
-            ' Such a run is still listed if it needs a look for another reason.'}
+            ' Such a run is still listed if it needs attention for another reason.'}
           <Link href={`${path}?view=to-do&hidden=1`}>Show all</Link>
         </p>
       )}

@@ -63,11 +63,11 @@ test('a retry of many takes the chosen runs once, and none that might pay twice'
   ]);
   expect(rows().map((row) => row.outcome?.type ?? whyLeftOut(row, { type: 'retry' }))).toEqual([
     'retried',
-    'A retry may do it twice: pay has sent a POST without an idempotency key.',
-    'Nobody knows what it has sent. It is untraced.',
+    'A retry may do it twice: pay sent a POST without an idempotency key.',
+    'It is not known what it sent. It is untraced.',
     'The server cannot be reached.',
-    'Its failure handler has undone its work.',
-    'It has called cloud.commit().',
+    'Its failure handler undid its work.',
+    'It called cloud.commit().',
     'late',
     undefined,
   ]);

@@ -117,12 +117,12 @@ export function whyLeftOut(
     return isOffered === false ? `Its wait has no answer “${action.label}”.` : problem;
   }
   if (action.type !== 'retry') return undefined;
-  if (run.status === 'succeeded') return 'It has succeeded.';
-  if (run.dag === undefined && run.isAccepted !== true) return 'Its caller has had its answer.';
+  if (run.status === 'succeeded') return 'It succeeded.';
+  if (run.dag === undefined && run.isAccepted !== true) return 'Its caller already got an answer.';
   if (run.deleted === true)
     return `Its ${run.dag === undefined ? 'function' : 'DAG'} has been deleted.`;
-  if (run.handledBy !== undefined) return 'Its failure handler has undone its work.';
-  if (run.error?.hasCommitted === true) return 'It has called cloud.commit().';
+  if (run.handledBy !== undefined) return 'Its failure handler undid its work.';
+  if (run.error?.hasCommitted === true) return 'It called cloud.commit().';
   if (run.error?.cancellationPending === true) return CANCELLATION_PENDING;
   return effects !== undefined && retryAsksFirst(effects) ? riskText(effects) : problem;
 }

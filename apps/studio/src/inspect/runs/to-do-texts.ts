@@ -73,7 +73,7 @@ export function answerText({ label, runs, mayRun }: WaitAnswer): string {
     runs.length > 0 && `${nodesText(runs)} ${runs.length > 1 ? 'run' : 'runs'}`,
     mayRun.length > 0 && `${nodesText(mayRun)} may run`,
   ].filter((part) => part !== false);
-  return `After ${label}, ${parts.join(', and ') || 'nothing behind the wait runs'}.`;
+  return `After ${label}, ${parts.join(', and ') || 'nothing after the wait runs'}.`;
 }
 
 const KEY_WORDS = {
@@ -117,9 +117,9 @@ export const retriesText = ({ runs }: InvocationEffects): string =>
 /** Why a retry of the run would ask first. */
 export function riskText({ requests, unknown }: InvocationEffects): string {
   const risky = requests.find(isRiskyToRepeat);
-  if (risky === undefined) return `Nobody knows what it has sent. ${unknown.requests}`;
+  if (risky === undefined) return `It is not known what it sent. ${unknown.requests}`;
   const key = KEY_WORDS[risky.idempotencyKey ?? 'unknown'];
-  return `A retry may do it twice: ${risky.node} has sent a ${risky.method} ${key}.`;
+  return `A retry may do it twice: ${risky.node} sent a ${risky.method} ${key}.`;
 }
 
 function cellText(value: unknown, name = ''): string {

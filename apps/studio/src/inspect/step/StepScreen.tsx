@@ -161,7 +161,7 @@ function reasonOf({ run, problem }: ReturnType<typeof useSteppedRun>): Words | u
   if (run === undefined) return undefined;
   const { status, missing } = run.trace;
   return (status === 'running' || status === 'suspended') && missing === undefined
-    ? ['Nothing to step through yet', 'The run has told no event so far.']
+    ? ['Nothing to step through yet', 'The run has reported no events so far.']
     : ['The server has no events of this run', missing ?? 'It ran without a trace.'];
 }
 

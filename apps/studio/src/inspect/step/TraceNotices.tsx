@@ -46,7 +46,8 @@ function TraceNoticesView({ run: { trace, status, graph }, isOtherMissing }: Tra
     omittedCallsText(trace),
     omittedText(trace),
     trace.othersOmitted === true && 'Other runs did more with these keys than is shown.',
-    graph.isFromTrace && 'The DAG of then could not be loaded. Its nodes are placed again.',
+    graph.isFromTrace &&
+      'The DAG version of this run could not be loaded, so its nodes were laid out again.',
   ].filter((sentence) => typeof sentence === 'string');
   const { retryOf, retriedBy, supersededBy, handles, handledBy } = trace;
   const isRelated = (retryOf ?? retriedBy ?? supersededBy ?? handles ?? handledBy) !== undefined;

@@ -7,7 +7,10 @@ export function ClusterWarnings() {
   const { status, isLive, workers } = useWorkers();
   const dead = workers.filter(({ state }) => isLive && state === 'crashed').map(({ id }) => id);
   const who = `${dead.length === 1 ? 'Worker' : 'Workers'} ${namesText(dead)}`;
-  const crash = { type: 'crash', detail: `${who} died. Runs that were hit begin another attempt.` };
+  const crash = {
+    type: 'crash',
+    detail: `${who} died. Runs that were affected start another attempt.`,
+  };
   const conditions = status?.conditions ?? [];
   return <Conditions conditions={dead.length === 0 ? conditions : [...conditions, crash]} />;
 }

@@ -55,7 +55,10 @@ export function WorkerCard({ worker, canKill }: WorkerCardProps) {
       </Link>
       {state !== 'running' && <span className={styles['state']}>{state}</span>}
       {worker.isStuck && state === 'running' && (
-        <span className={styles['state']} title="One call keeps its thread: nothing else runs here">
+        <span
+          className={styles['state']}
+          title="One call blocks its thread: nothing else runs here"
+        >
           stuck
         </span>
       )}
@@ -157,7 +160,7 @@ function KillDialog({ worker, isOpen, onClose }: KillDialogProps) {
     >
       <p>
         Its process ends immediately, with its cache and the functions that run on it. The server
-        starts a new one, and runs that were hit begin another attempt. Nothing that was
+        starts a new one, and runs that were affected start another attempt. Nothing that was
         acknowledged is lost.
       </p>
       {problem !== undefined && <ProblemNote problem={problem} />}

@@ -64,7 +64,8 @@ export function KeyActions({
           onClose={() => setDeleting(undefined)}
         >
           <p>
-            Functions will find it absent. Its past stays on this page, long values only in part.
+            Functions will find it absent. Its history stays on this page, but long values are
+            truncated.
           </p>
         </GuardedDialog>
       )}

@@ -48,7 +48,7 @@ export function KeyVersions({ name, groups, chosen }: KeyVersionsProps) {
       isSelected: entry !== undefined && entry === chosen,
       value:
         entry === undefined ? (
-          <del title="A later timestamp was stored already">{text}</del>
+          <del title="A later timestamp was already stored">{text}</del>
         ) : (
           <button type="button" className={styles['open']} title={preview} onClick={open}>
             {text}

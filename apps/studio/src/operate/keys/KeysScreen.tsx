@@ -40,7 +40,7 @@ function NoRows({ view }: { readonly view: TableView }) {
     return (
       <>
         No stored key matches. If it was deleted, see{' '}
-        <Link href={keyAddress(searchText)}>the past of {searchText}</Link>.
+        <Link href={keyAddress(searchText)}>the history of {searchText}</Link>.
       </>
     );
   return (

@@ -67,8 +67,8 @@ export function OverTime({ status, history, events, recentOutage, nowMs }: OverT
         />
         {outages.length > 0 && !history.countsCutOff && (
           <p className={page['quiet']}>
-            Calls that a lost machine had taken itself are not counted. Only their callers and the
-            load balancer saw them fail.
+            Calls that a lost machine had received directly are not counted. Only their callers and
+            the load balancer saw them fail.
           </p>
         )}
       </section>
@@ -104,7 +104,7 @@ function WhatHappened({ events, outages, nowMs }: WhatHappenedProps) {
     <section className={dashboard['panel']} aria-label="What happened">
       <h3 className={page['heading']}>What happened</h3>
       {entries.length === 0 ? (
-        <p className={page['quiet']}>In this time no machine came or went, and nothing moved.</p>
+        <p className={page['quiet']}>In this time no machine joined or left, and nothing moved.</p>
       ) : (
         <ol
           className={`${dashboard['entries']} ${styles['events']}`}

@@ -34,9 +34,9 @@ const samplesOf = (...latencies: (number | undefined)[]): ScalingSample[] =>
 test('the headline names the objective that is missed, or else the machines', () => {
   const headline = (wanted: number, ...objectives: ObjectiveStatus[]) =>
     headlineOf({ machines: 1, wanted, why: '', unmet: [], objectives, settings });
-  expect(headline(1, met)).toBe('Calls take 31 ms of the 60 they may');
+  expect(headline(1, met)).toBe('Calls take 31 ms of the allowed 60');
   expect(headline(1, met, { ...met, of: 'dags/timeline', nowMs: 80, isMet: false })).toBe(
-    'Calls of timeline take 80 ms, and may take 60',
+    'Calls of timeline take 80 ms, but the limit is 60',
   );
   expect(headline(1, { ...met, nowMs: 0 })).toBe('1 machine serves, as wanted');
   expect(headline(3)).toBe('3 machines are wanted, and 1 serves');

@@ -34,8 +34,8 @@ export function headlineOf({ objectives, machines, wanted }: ScalingStatus): str
   const { of, nowMs, limitMs, isMet } = tightest;
   const calls = of === 'cluster' ? 'Calls' : `Calls of ${subjectText(of)}`;
   return isMet
-    ? `${calls} take ${msText(nowMs)} of the ${limitMs} they may`
-    : `${calls} take ${msText(nowMs)}, and may take ${limitMs}`;
+    ? `${calls} take ${msText(nowMs)} of the allowed ${limitMs}`
+    : `${calls} take ${msText(nowMs)}, but the limit is ${limitMs}`;
 }
 
 /** The 0.1 % of 30 days in which an objective may be missed. */

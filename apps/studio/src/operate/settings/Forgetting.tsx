@@ -27,7 +27,10 @@ export function Forgetting() {
     <>
       <Section
         title="Forgetting"
-        purpose="A deleted key stays in the history. Forgetting also removes its past, and the runs that touched it."
+        purpose={
+          'A deleted key stays in the history. Forgetting also removes its history, and the ' +
+          'runs that touched it.'
+        }
         problem={undefined}
         rows={[form]}
         empty=""

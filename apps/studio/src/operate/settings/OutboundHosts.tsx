@@ -125,8 +125,8 @@ export function OutboundHosts({ own, ofClass, problem }: OutboundHostsProps) {
       purpose={
         <>
           Functions can <code>fetch</code> from these hosts, and from no other. A host is harmless
-          if a repeated request changes nothing that matters, as at a language model. Requests to it
-          mark no run.
+          if a repeated request changes nothing that matters, as with a language model. Requests to
+          it never put a run in To do.
         </>
       }
       problem={problem}

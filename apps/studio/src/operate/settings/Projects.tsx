@@ -25,7 +25,8 @@ function ProjectFacts({ project }: { readonly project: ProjectDetail }) {
       <strong className={styles['name']}>{project.name}</strong>
       <p>
         {project.exclusive
-          ? 'Exclusive: without --take-over, it replaces no other project’s work, and none replaces its own.'
+          ? 'Exclusive: without --take-over, it cannot replace another project’s work, and ' +
+            'no other project can replace its work.'
           : 'Not exclusive: another project’s deploy may replace its work.'}
       </p>
       <dl className={styles['deployed']}>
@@ -54,7 +55,7 @@ export function Projects() {
       title="Projects"
       purpose={
         <>
-          A function, DAG or trigger belongs to the project that has deployed it last.{' '}
+          A function, DAG or trigger belongs to the project that deployed it last.{' '}
           <code>"exclusive"</code> in <code>stormglass.json</code> protects it from other deploys,
           but not from changes in the studio.
         </>

@@ -143,7 +143,7 @@ export function Tokens() {
           perform={() => change(deleteToken(backend, deleting).then(orAbsent))}
           onClose={() => setDeleting(undefined)}
         >
-          <p>It ends immediately, and whoever has signed in with it is signed out.</p>
+          <p>It stops working immediately, and whoever has signed in with it is signed out.</p>
         </ActionDialog>
       )}
     </>

@@ -101,7 +101,7 @@ export function WorkerScreen({ id }: { readonly id: WorkerId }) {
             <CachedKeys key={`${id} ${worker.pid}`} worker={id} pid={worker.pid} />
           ) : (
             <p role="status" className={page['empty']}>
-              Its cache is empty: {id} starts with a new one.
+              Its cache is empty: {id} starts with a new cache.
             </p>
           )}
         </>

@@ -109,8 +109,8 @@ function WhoIsThere({ secret, problem, onType, onSubmit, children }: WhoIsThereP
       <h1>Who is there?</h1>
       {takesCodes ? (
         <p>
-          This Stormglass is open to a network, so it asks. Type the code of your class, or the
-          token of this server.
+          This Stormglass is open to a network, so you must sign in. Type the code of your class, or
+          the token of this server.
         </p>
       ) : options.isStartedForClass ? (
         <>

@@ -36,7 +36,9 @@ export function AskForInputs({ subject, missing, onGiven }: AskForInputsProps) {
         }}
       >
         <h2 className={styles['title']}>What should {subject.name} be called with?</h2>
-        <p>Neither its form in Edit nor its newest run has all inputs. No real run is started.</p>
+        <p>
+          Neither its form in Edit nor its newest run has all the inputs. No real run is started.
+        </p>
         <Inputs form={{ fields, texts }} onChange={setTexts} />
         {error !== undefined && <Notice tone="danger">{error}</Notice>}
         <span className={styles['actions']}>

@@ -60,7 +60,7 @@ async function openNamedExample(fields: URLSearchParams): Promise<string | undef
     return `The Lab has no example "${id}". It has ${labExamples.map(idOfExample).join(', ')}.`;
   const count = many === null ? undefined : Number(many);
   if (count !== undefined && !(Number.isInteger(count) && count >= 2 && count <= MANY_MAX))
-    return `"many" takes a number from 2 to ${MANY_MAX}, and not "${many}".`;
+    return `"many" takes a number from 2 to ${MANY_MAX}, not "${many}".`;
   return loadExample(example, count).then(
     () => undefined,
     () => 'This example needs the network. Connect and reload the page.',

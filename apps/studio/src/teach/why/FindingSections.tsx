@@ -16,9 +16,14 @@ import styles from './Why.module.css';
 function scopeText({ run, findings, compared }: RunFindings): string {
   const [skew] = run.marks?.['write-skew'] ?? [];
   if (skew !== undefined && findings.every(({ name }) => name !== 'Write skew'))
-    return `It missed a write of ${skew.key} by the run ${skew.other}, which missed one of its own. Their traces are too long or incomplete to tell the story.`;
-  if (compared === undefined) return 'Only a run that succeeded with a whole trace is judged.';
-  const scope = `For write skew and read skew it was compared with ${countText(compared, 'run')} of the same time.`;
+    return (
+      `It missed a write of ${skew.key} by the run ${skew.other}, which also missed one of ` +
+      'this run’s writes. Their traces are too long or incomplete to tell the story.'
+    );
+  if (compared === undefined) return 'Only a run that succeeded with a complete trace is judged.';
+  const scope =
+    `For write skew and read skew it was compared with ${countText(compared, 'run')} that ` +
+    'ran at the same time.';
   return findings.length === 0
     ? `This run has no lost update, and no skew was found. ${scope}`
     : scope;

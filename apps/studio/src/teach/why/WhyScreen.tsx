@@ -20,7 +20,9 @@ export function WhyScreen({ invocation }: { readonly invocation: InvocationId })
     return (
       <Page title={problem?.title ?? 'Why?'} section="Runs">
         <RetryNotice problem={problem} />
-        {problem === undefined && <p role="status">Comparing it with the runs of the same time…</p>}
+        {problem === undefined && (
+          <p role="status">Comparing it with the runs that ran at the same time…</p>
+        )}
       </Page>
     );
   const finding = value.findings.find((candidate) => candidate.key === key) ?? value.findings[0];

@@ -70,11 +70,12 @@ function checkKey(call: string, key: unknown): asserts key is string {
     const hasLength = key.length > 0 && key.length <= KEY_LENGTH_MAX;
     if (hasLength && isWellFormed(key)) return;
     found = hasLength
-      ? 'one with half of a surrogate pair'
-      : `one of ${toText(key.length)} characters`;
+      ? 'a string with half of a surrogate pair'
+      : `a string of ${toText(key.length)} characters`;
   }
   throw new TypeErrorConstructor(
-    `${call}: a key is a non-empty string of at most ${toText(KEY_LENGTH_MAX)} characters; this is ${found}.`,
+    `${call}: a key must be a non-empty string of at most ${toText(KEY_LENGTH_MAX)} ` +
+      `characters; got ${found}.`,
   );
 }
 
@@ -111,7 +112,8 @@ function isWithPrevious(slot: number): boolean {
 function getAll(slot: number, line: number, keys: unknown[]): Promise<unknown[]> {
   if (keys.length > KEYS_PER_GET_MAX) {
     throw new TypeErrorConstructor(
-      `cloud.get: these are ${toText(keys.length)} keys; at most ${toText(KEYS_PER_GET_MAX)} in one call.`,
+      `cloud.get: got ${toText(keys.length)} keys; the limit is ${toText(KEYS_PER_GET_MAX)} ` +
+        'in one call.',
     );
   }
   const wanted = list<string>();
@@ -140,7 +142,8 @@ function merge(
   const operand = operandOf(value);
   if (operand === undefined) {
     throw new TypeErrorConstructor(
-      'cloud.merge: the second argument is made by cloud.lattice.counter, .set, .map or .max.',
+      'cloud.merge: the second argument must be created with cloud.lattice.counter, .set, ' +
+        '.map or .max.',
     );
   }
   const values = list<number | string>();
@@ -161,7 +164,9 @@ function receive(slot: number, options: unknown): Promise<Message | undefined> {
   const input = typeof options === 'object' && options !== null ? options : {};
   const { timeoutMs } = input as { timeoutMs?: unknown };
   if (timeoutMs !== undefined && !(typeof timeoutMs === 'number' && timeoutMs >= 0)) {
-    throw new TypeErrorConstructor('cloud.recv: timeoutMs is a number of milliseconds, 0 or more.');
+    throw new TypeErrorConstructor(
+      'cloud.recv: timeoutMs must be a number of milliseconds, 0 or more.',
+    );
   }
   const values = list<number>();
   if (timeoutMs !== undefined && isFinite(timeoutMs)) values[0] = timeoutMs;
@@ -170,7 +175,9 @@ function receive(slot: number, options: unknown): Promise<Message | undefined> {
 
 function send(slot: number, line: number, to: unknown, message: unknown): Promise<void> {
   if (typeof to !== 'string' || to === '') {
-    throw new TypeErrorConstructor('cloud.send: the first argument is the id of an invocation.');
+    throw new TypeErrorConstructor(
+      'cloud.send: the first argument must be the id of an invocation.',
+    );
   }
   return sendRequest(
     slot,
@@ -186,7 +193,7 @@ function optionsOf(call: string, options: unknown, first: string, second: string
   const input = options ?? {};
   const shape = `{ ${first}, ${second} }`;
   if (typeof input !== 'object')
-    throw new TypeErrorConstructor(`${call}: the options are an object, ${shape}.`);
+    throw new TypeErrorConstructor(`${call}: the options must be an object, ${shape}.`);
   const names = keysOf(input);
   for (let index = 0; index < names.length; index += 1) {
     const name = names[index];
@@ -247,7 +254,7 @@ function ttlOf(slot: number, call: string, options: unknown): number | undefined
   const ttlMs = hasTtl ? options.ttlMs : undefined;
   if (ttlMs === undefined || isCount(ttlMs, TTL_MS_MAX)) return ttlMs;
   throw new TypeErrorConstructor(
-    `${call}: ttlMs is a whole number of milliseconds, from 1 to 100 years.`,
+    `${call}: ttlMs must be a whole number of milliseconds, from 1 to 100 years.`,
   );
 }
 
@@ -288,7 +295,7 @@ function update(
   checkKey('cloud.update', key);
   if (typeof change !== 'function') {
     throw new TypeErrorConstructor(
-      'cloud.update: the second argument is a function from the old value to the new one.',
+      'cloud.update: the second argument must be a function from the old value to the new one.',
     );
   }
   const ttlMs = ttlOf(slot, 'cloud.update', options);
@@ -325,7 +332,8 @@ function putIfAbsent(
 function checkBound(subject: string, text: unknown): asserts text is string {
   if (typeof text === 'string' && text.length <= KEY_LENGTH_MAX && isWellFormed(text)) return;
   throw new TypeErrorConstructor(
-    `cloud.list: ${subject} is a well-formed string of at most ${toText(KEY_LENGTH_MAX)} characters.`,
+    `cloud.list: ${subject} must be a well-formed string of at most ` +
+      `${toText(KEY_LENGTH_MAX)} characters.`,
   );
 }
 
@@ -341,7 +349,7 @@ function listKeys(
   checkBound('after', start);
   if (limit !== undefined && !isCount(limit, KEY_PAGE_SIZE_MAX)) {
     throw new TypeErrorConstructor(
-      `cloud.list: limit is a whole number from 1 to ${toText(KEY_PAGE_SIZE_MAX)}.`,
+      `cloud.list: limit must be a whole number from 1 to ${toText(KEY_PAGE_SIZE_MAX)}.`,
     );
   }
   return sendRequest(slot, 'list', [prefix, start, limit], readAll, line);
@@ -401,14 +409,14 @@ function sleep(slot: number, delayMs: unknown): Promise<void> {
 function addCallee(values: string[], call: string, name: unknown, given: unknown): void {
   if (typeof name !== 'string' || name === '' || name.length > NAME_LENGTH_MAX) {
     throw new TypeErrorConstructor(
-      `${call}: the first argument is the name of a function or a DAG.`,
+      `${call}: the first argument must be the name of a function or a DAG.`,
     );
   }
   const isObject = typeof given === 'object' && given !== null && !isArray(given);
   const parameters = isObject ? keysOf(given) : undefined;
   if (parameters === undefined || parameters.length > VALUES_PER_INVOKE_MAX) {
     throw new TypeErrorConstructor(
-      `${call}: the second argument is an object with a value for each parameter.`,
+      `${call}: the second argument must be an object with a value for each parameter.`,
     );
   }
   values[values.length] = name;
@@ -451,14 +459,15 @@ function startRun(slot: number, name: unknown, given: unknown, options: unknown)
   // Ignoring a delay or a time here would start the run immediately.
   if (!isOptions(options ?? {}))
     throw new TypeErrorConstructor(
-      'cloud.start: the third argument is an object, { at }, with a time as toISOString() gives it.',
+      'cloud.start: the third argument must be an object, { at }, with a time as ' +
+        'toISOString() gives it.',
     );
   warnOfOptions(slot, 'cloud.start', options, 'at');
   const hasAt = typeof options === 'object' && options !== null && 'at' in options;
   const at = hasAt ? options.at : undefined;
   if (at !== undefined && (typeof at !== 'string' || at === ''))
     throw new TypeErrorConstructor(
-      'cloud.start: at is a time in ISO 8601, as toISOString() gives it.',
+      'cloud.start: at must be a time in ISO 8601, as toISOString() gives it.',
     );
   const values = list<string>();
   values[0] = at ?? '';
@@ -471,25 +480,29 @@ function runOf(call: string, run: unknown): readonly [string, string] {
   if (typeof run === 'string' && run !== '' && run.length <= RUN_ID_LENGTH_MAX) return [run, ''];
   if (!isOptions(run) || !('dag' in run))
     throw new TypeErrorConstructor(
-      `${call}: the first argument is the id of a run, as cloud.start and cloud.invocation.id give it, or {dag, name}.`,
+      `${call}: the first argument must be the id of a run, as cloud.start and ` +
+        'cloud.invocation.id give it, or {dag, name}.',
     );
   const { dag } = run;
   if (typeof dag !== 'string' || dag === '' || dag.length > NAME_LENGTH_MAX)
-    throw new TypeErrorConstructor(`${call}: dag is the name of a DAG.`);
+    throw new TypeErrorConstructor(`${call}: dag must be the name of a DAG.`);
   const name = 'name' in run ? run.name : undefined;
   if (typeof name === 'number' && name <= SAFE_INTEGER_MAX && name >= -SAFE_INTEGER_MAX)
     return [toText(name), dag];
   if (typeof name === 'string' && name !== '' && name.length <= RUN_NAME_LENGTH_MAX)
     return [name, dag];
   throw new TypeErrorConstructor(
-    `${call}: name is a string of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number of up to 15 digits.`,
+    `${call}: name must be a string of 1 to ${RUN_NAME_LENGTH_MAX} characters, or a number ` +
+      'of up to 15 digits.',
   );
 }
 
 function resume(slot: number, id: unknown, node: unknown, value: unknown): Promise<unknown> {
   const run = runOf('cloud.resume', id);
   if (typeof node !== 'string' || node === '' || node.length > KEY_LENGTH_MAX)
-    throw new TypeErrorConstructor('cloud.resume: the second argument is the id of a wait node.');
+    throw new TypeErrorConstructor(
+      'cloud.resume: the second argument must be the id of a wait node.',
+    );
   const text = encode('cloud.resume: the value', value) ?? 'null';
   return sendRequest(slot, 'resume', texts(run[0], run[1], node, text), readNothing);
 }
@@ -509,14 +522,14 @@ function cancel(slot: number, id: unknown, options: unknown): Promise<unknown> {
 
 function resumeUrl(slot: number, node: unknown): Promise<unknown> {
   if (typeof node !== 'string' || node.length > KEY_LENGTH_MAX)
-    throw new TypeErrorConstructor('cloud.resumeUrl: the argument is the id of a wait node.');
+    throw new TypeErrorConstructor('cloud.resumeUrl: the argument must be the id of a wait node.');
   return askOrThrow(slot, 'resumeUrl', texts(node));
 }
 
 function watch(slot: number, given: unknown): Promise<unknown> {
   const keys = isArray(given) ? given : [given];
   if (keys.length > KEYS_PER_GET_MAX)
-    throw new TypeErrorConstructor('cloud.watch: a run may watch 100 keys.');
+    throw new TypeErrorConstructor('cloud.watch: a run may watch at most 100 keys.');
   const watched = list<string>();
   for (let index = 0; index < keys.length; index += 1) {
     const key = keys[index];
@@ -537,7 +550,9 @@ function hmac(slot: number, name: unknown, data: unknown, options: unknown): Pro
   const bytes = typeof data === 'string' ? undefined : bytesOf(data);
   const text = bytes === undefined ? data : toBase64(bytes);
   if (typeof text !== 'string' || text.length > HMAC_LENGTH_MAX * (bytes ? 4 / 3 : 1))
-    throw new TypeErrorConstructor('cloud.hmac: the data is a string or bytes, of at most 16 MB.');
+    throw new TypeErrorConstructor(
+      'cloud.hmac: the data must be a string or bytes, of at most 16 MB.',
+    );
   const values = texts(toText(name), text, bytes ? 'base64' : 'text', stringify(options ?? {}));
   const callSite = new TypeErrorConstructor();
   return sendRequest(slot, 'hmac', values, (tag, reply) => {
@@ -550,7 +565,8 @@ function placeholderOf(call: string, name: unknown): string {
   const placeholder = typeof name === 'string' ? askPlaceholder(name) : undefined;
   if (placeholder !== undefined) return placeholder;
   throw new TypeErrorConstructor(
-    `${call}: the name of a secret starts with a letter or _ and has at most 64 letters, digits, _ and -.`,
+    `${call}: the name of a secret must start with a letter or _ and have at most 64 ` +
+      'letters, digits, _ and -.',
   );
 }
 

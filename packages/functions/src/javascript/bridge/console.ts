@@ -91,7 +91,7 @@ function elapsed(label: unknown, values: Values): void {
   const name = labelOf(label);
   const startedMs = currentState().timers[name];
   if (startedMs === undefined) {
-    show('warn', `There is no timer ${name}: console.time starts one.`);
+    show('warn', `There is no timer ${name}: console.time starts a timer.`);
     return;
   }
   const more = values.length === 0 ? '' : ` ${format(values)}`;

@@ -71,7 +71,7 @@ export class Blob {
 
   constructor(parts: unknown = [], { type = '' }: BlobOptions = {}) {
     if (typeof parts !== 'object' || parts === null || !(Symbol.iterator in parts))
-      throw new TypeError('A Blob is made of a list of parts.');
+      throw new TypeError('A Blob must be created from a list of parts.');
     this.#content = joinContents(Array.from(parts as Iterable<unknown>, contentOf));
     this.#type = /^[ -~]*$/u.test(String(type)) ? String(type).toLowerCase() : '';
   }

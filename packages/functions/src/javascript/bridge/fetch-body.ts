@@ -34,11 +34,11 @@ const isUsed = ({ isUsed: isTaken, stream }: BodyState): boolean =>
 
 export function checkUnused(state: BodyState): void {
   if (isUsed(state) || state.stream?.locked === true)
-    throw new TypeError('The body has already been read. Use clone() before.');
+    throw new TypeError('The body has already been read. Call clone() before reading it.');
 }
 
 export function checkChunk(chunk: unknown): asserts chunk is Uint8Array {
-  if (!(chunk instanceof Uint8Array)) throw new TypeError("A body's chunk is a Uint8Array.");
+  if (!(chunk instanceof Uint8Array)) throw new TypeError("A body's chunk must be a Uint8Array.");
 }
 
 async function readAll(stream: ReadableStream): Promise<Content> {

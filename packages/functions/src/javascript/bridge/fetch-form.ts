@@ -140,7 +140,7 @@ export function decodeForm(content: Content, type: string): FormData {
     return form;
   }
   const boundary = /^multipart\/form-data\b/iu.test(type) && parameterOf(type, 'boundary');
-  if (typeof boundary !== 'string') throw new TypeError('The Content-Type is not that of a form.');
+  if (typeof boundary !== 'string') throw new TypeError('The Content-Type is not a form type.');
   const bytes = bytesOfContent(content);
   const text = searchable(bytes);
   const delimiter = `--${boundary}`;

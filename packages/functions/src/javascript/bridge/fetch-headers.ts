@@ -47,11 +47,11 @@ export class Headers {
   constructor(init?: unknown) {
     if (init === undefined) return;
     if (typeof init !== 'object' || init === null)
-      throw new TypeError('Headers are an object, or a list of [name, value].');
+      throw new TypeError('Headers must be an object, or a list of [name, value].');
     const pairs = Symbol.iterator in init ? (init as Iterable<unknown>) : Object.entries(init);
     for (const input of pairs) {
       const pair = typeof input === 'string' ? [] : [...(input as Iterable<unknown>)];
-      if (pair.length !== 2) throw new TypeError('Each header in a list is [name, value].');
+      if (pair.length !== 2) throw new TypeError('Each header in a list must be [name, value].');
       this.append(pair[0], pair[1]);
     }
   }
@@ -119,7 +119,8 @@ export class Headers {
     this.#sorted = undefined;
     if (!this.#isImmutable) return nameOf(input);
     throw new TypeError(
-      'These headers are immutable. Change those of a copy: new Response(response.body, response).',
+      'These headers are immutable. Change the headers of a copy: new ' +
+        'Response(response.body, response).',
     );
   }
 }

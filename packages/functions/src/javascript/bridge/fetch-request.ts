@@ -31,7 +31,7 @@ function urlOf(input: unknown): string {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (url === undefined) {
     const shown = JSON.stringify(text.slice(0, 200));
-    throw new TypeError(`${shown} is not a whole URL, such as https://example.com/path.`);
+    throw new TypeError(`${shown} is not an absolute URL, such as https://example.com/path.`);
   }
   if (url.username === '' && url.password === '') return url.href;
   throw new TypeError('A URL cannot include credentials. Send them in the header Authorization.');
@@ -47,13 +47,13 @@ function methodOf(input: unknown): string {
 
 function redirectOf(input: unknown): string {
   if (typeof input === 'string' && REDIRECTS.has(input)) return input;
-  throw new TypeError("redirect is 'follow', 'manual' or 'error'.");
+  throw new TypeError("redirect must be 'follow', 'manual' or 'error'.");
 }
 
 function signalOf(input: unknown): AbortSignal | undefined {
   if (input === undefined || input === null) return undefined;
   if (typeof input === 'object' && 'aborted' in input) return input as AbortSignal;
-  throw new TypeError('signal is an AbortSignal.');
+  throw new TypeError('signal must be an AbortSignal.');
 }
 
 /** The new request takes over the body of the one that it is made from. */

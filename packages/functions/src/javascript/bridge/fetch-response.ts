@@ -13,7 +13,7 @@ const WITHOUT_BODY = new Set([101, 103, 204, 205, 304]);
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 /** These describe how a body travelled, which says nothing about the next way that it takes. */
 const OF_TRANSFER = ['connection', 'content-length', 'keep-alive', 'transfer-encoding'];
-const UNREAD = 'A Response with a stream can only be the whole result. Read it first.';
+const UNREAD = 'A Response with a stream must be returned as the whole result. Read it first.';
 
 /** For an error of `toJSON`, the received body that it lacked. A result that holds one waits for it. */
 export const unreadBodies = new WeakMap<object, BodyState>();
@@ -42,9 +42,9 @@ export interface Received extends Omit<Head, 'type'> {
 function headOf({ status: input = 200, statusText = '' }: ResponseOptions): Head {
   const status = Math.trunc(Number(input));
   if (!(status >= 200 && status <= 599))
-    throw new RangeError('The status of a Response is in the range of 200 to 599.');
+    throw new RangeError('The status of a Response must be in the range of 200 to 599.');
   if (!/^[\t -~\u0080-\u00FF]*$/u.test(String(statusText)))
-    throw new TypeError('statusText is one line of characters up to U+00FF.');
+    throw new TypeError('statusText must be one line of characters up to U+00FF.');
   return { type: 'default', status, statusText: String(statusText), url: '', isRedirected: false };
 }
 
@@ -65,7 +65,7 @@ export class Response extends Body {
 
   static json(value: unknown, init?: ResponseOptions | null): Response {
     const text = JSON.stringify(value) as string | undefined;
-    if (text === undefined) throw new TypeError('The value has no JSON.');
+    if (text === undefined) throw new TypeError('The value cannot be serialized as JSON.');
     const headers = new Headers(init?.headers);
     if (!headers.has('content-type')) headers.set('content-type', 'application/json');
     return new Response(text, { status: init?.status, statusText: init?.statusText, headers });
@@ -76,7 +76,7 @@ export class Response extends Body {
     const url = String(input);
     const location = url.startsWith('/') ? url : new URL(url).href;
     if (!REDIRECTS.has(Number(status)))
-      throw new RangeError('The status of a redirect is 301, 302, 303, 307 or 308.');
+      throw new RangeError('The status of a redirect must be 301, 302, 303, 307 or 308.');
     const response = new Response(null, { status, headers: { location } });
     sealed(response.headers);
     return response;

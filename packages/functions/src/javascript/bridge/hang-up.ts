@@ -7,7 +7,8 @@ import { privateTable, subscribe } from './primordials.ts';
 import { refusal } from './refusal.ts';
 
 const HUNG_UP = 'The caller has hung up.';
-const TAKEN_FOR_ABORT = 'The hang-up has ended a request, so this error counts as its abort:';
+const TAKEN_FOR_ABORT =
+  'A request was aborted because the caller hung up, so this error counts as that abort:';
 /** Causes may form a cycle. */
 const CAUSES_MAX = 8;
 

@@ -60,7 +60,7 @@ export interface HostCalls {
   readonly settle: (slot: number, tag: string, ...texts: readonly (string | undefined)[]) => void;
 }
 
-const NOT_ASKED = 'The platform could not be asked, perhaps because of deep recursion.';
+const NOT_ASKED = 'The platform could not be called, perhaps because of deep recursion.';
 
 let host: HostCalls | undefined;
 

@@ -100,20 +100,21 @@ function parametersOf(input: unknown): Members {
 
 function oneOf(subject: string, known: readonly string[], input: unknown): string {
   if (known.includes(String(input))) return String(input);
-  throw new TypeError(`${subject} is one of ${known.join(', ')}; this is ${String(input)}.`);
+  throw new TypeError(`${subject} must be one of ${known.join(', ')}; got ${String(input)}.`);
 }
 
 const formatOf = (input: unknown): string => oneOf("A key's format", FORMATS, input);
 
 /** The algorithm, `extractable` and the usages of a key to make. */
 function wanted([algorithm, extractable, list]: readonly unknown[]): readonly unknown[] {
-  if (!isObject(list) || !(Symbol.iterator in list)) throw new TypeError('The usages are a list.');
+  if (!isObject(list) || !(Symbol.iterator in list))
+    throw new TypeError('The usages must be a list.');
   const usages = Array.from(list as Iterable<unknown>, (one) => oneOf('A usage', USAGES, one));
   return [parametersOf(algorithm), { extractable: Boolean(extractable), usages }];
 }
 
 function jwkOf(input: unknown): Members {
-  if (!isObject(input) || isBytes(input)) throw new TypeError('A JWK is an object.');
+  if (!isObject(input) || isBytes(input)) throw new TypeError('A JWK must be an object.');
   return Object.fromEntries(JWK_MEMBERS.map((name) => [name, input[name]]));
 }
 

@@ -153,7 +153,7 @@ const DELAY_MS_MAX = 2 ** 31 - 1;
 
 function add(callback: unknown, delayMs: number, isRepeated: boolean, values: readonly unknown[]) {
   if (typeof callback !== 'function') {
-    throw new TypeError('A timer calls a function; this is not a function.');
+    throw new TypeError('The callback of a timer must be a function.');
   }
   if (state.slot !== currentSlot()) state = newTimersState(currentSlot(), realNowMs, state.lastId);
   state.lastId += 1;

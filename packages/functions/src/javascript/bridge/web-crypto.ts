@@ -19,7 +19,8 @@ function getRandomValues<View extends ArrayBufferView>(view: View): View {
   }
   if (view.byteLength > RANDOM_BYTES_MAX) {
     throw new DOMException(
-      `crypto.getRandomValues gives ${RANDOM_BYTES_MAX} bytes per call; these are ${view.byteLength}.`,
+      `crypto.getRandomValues returns at most ${RANDOM_BYTES_MAX} bytes per call; the array ` +
+        `has ${view.byteLength}.`,
       'QuotaExceededError',
     );
   }

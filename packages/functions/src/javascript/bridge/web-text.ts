@@ -62,7 +62,7 @@ export function bytesOf(data: unknown): Uint8Array {
     return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   }
   if (data instanceof ArrayBuffer) return new Uint8Array(data);
-  throw new TypeError('Bytes are an ArrayBuffer, a typed array or a DataView.');
+  throw new TypeError('Bytes must be an ArrayBuffer, a typed array or a DataView.');
 }
 
 /** The bytes in a buffer that holds nothing else. A view crosses to the host with its whole buffer. */

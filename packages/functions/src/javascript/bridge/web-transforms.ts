@@ -88,9 +88,7 @@ const FORMATS: ReadonlyMap<string, readonly [string, string]> = new Map([
 function methodsOf(format: unknown): readonly [string, string] {
   const methods = FORMATS.get(String(format));
   if (methods !== undefined) return methods;
-  throw new TypeError(
-    `The formats are ${[...FORMATS.keys()].join(', ')}; this is ${String(format)}.`,
-  );
+  throw new TypeError(`The formats are ${[...FORMATS.keys()].join(', ')}; got ${String(format)}.`);
 }
 
 const HOLDS_ALL =

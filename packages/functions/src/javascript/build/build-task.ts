@@ -12,9 +12,9 @@ export const BUILD_MS_MAX = 30_000;
 export const BUILD_WAIT_MS_MAX = 120_000;
 export const BUILD_MEMORY_MB_MAX = 768;
 /** On standard error before a build ends itself at its memory limit. */
-export const MEMORY_LIMIT_NOTICE = 'The build has reached its memory limit.';
+export const MEMORY_LIMIT_NOTICE = 'The build reached its memory limit.';
 /** Likewise at its limit of CPU time. */
-export const TIME_LIMIT_NOTICE = 'The build has reached its time limit.';
+export const TIME_LIMIT_NOTICE = 'The build reached its time limit.';
 
 /** A list of these comes as JSON on standard input. Standard output gets a `Result<Bundled>` for each. */
 export interface BuildTask {

@@ -203,11 +203,11 @@ export function pay(order: object) {
 });
 
 test.each([
-  ['native', 'machine code'],
-  ['wrapper', 'machine code'],
+  ['native', 'native code'],
+  ['wrapper', 'native code'],
   ['@acme/dual/gone', 'has no module'],
   ['broken', 'cannot be bundled'],
-  ['huge', 'it may have 4'],
+  ['huge', 'the limit is 4'],
 ])('%s is refused at its import', async (module, words) => {
   const { failure } = await run(`\nimport x from '${module}'; export default () => x`);
   expect(failure).toMatchObject({ type: 'unsupported-module', module, line: 2, column: 15 });

@@ -113,8 +113,9 @@ function tooLarge(
 ): Failure {
   const [[name] = []] = [...packageBytes].toSorted((a, b) => b[1] - a[1]);
   const detail =
-    `With its imports the function has ${(bytes / 2 ** 20).toFixed(1)} MB, and it may have ${ARTIFACT_MB_MAX}. ` +
-    `The largest package is ${name}: import less of it, or put data into keys.`;
+    `With its imports the function has ${(bytes / 2 ** 20).toFixed(1)} MB, and the limit is ` +
+    `${ARTIFACT_MB_MAX}. The largest package is ${name}: import less of it, or put data into ` +
+    'keys.';
   return unsupported(detail, importsOfPackage(plan, name)[0]);
 }
 

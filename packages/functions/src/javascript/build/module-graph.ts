@@ -245,7 +245,7 @@ export class ModuleGraph {
       this.#needsMachineCode(join(root, 'node_modules', name))
     ) {
       if (reached === 'tried') return undefined;
-      this.#stop(unsupported(`${name} needs machine code, which a function cannot load.`, planned));
+      this.#stop(unsupported(`${name} needs native code, which a function cannot load.`, planned));
     }
     if (found === undefined && reached === 'always')
       this.#stop(unsupported(`${name} ${version} has no module ${specifier}.`, planned));
@@ -286,7 +286,7 @@ export class ModuleGraph {
     const [planned] = importsOfPackage(this.#task.plan, owner.name);
     return this.#stop(
       unsupported(
-        `${owner.name} needs machine code (${specifier}), which a function cannot load.`,
+        `${owner.name} needs native code (${specifier}), which a function cannot load.`,
         planned,
       ),
     );

@@ -11,7 +11,7 @@ const OF_MODULES: readonly (readonly [RegExp, string])[] = [
   [/^(?:net|tls|dgram|http2)$/u, 'sockets'],
   [/^fs\b/u, 'files'],
   [/^(?:child_process|worker_threads|cluster)$/u, 'processes or threads'],
-  [/^(?:vm|v8|dns)\b/u, "modules of Node's"],
+  [/^(?:vm|v8|dns)\b/u, 'Node modules'],
   [/^cloudflare:/u, "Cloudflare's runtime"],
 ];
 /** The stand-in for `net` has its functions for addresses. */
@@ -51,7 +51,7 @@ export function packageWarnings(
   const byPackage = Map.groupBy(Object.keys(modules), (id) => graph.packageOf(id)?.name);
   const ofStubs = [...graph.stubs].flatMap((name) => {
     const imported = importsOfPackage(plan, name).find(({ reached }) => reached !== 'tried');
-    const detail = `${name} works only on Node. A function gets its build for browsers, which is a stub.`;
+    const detail = `${name} works only on Node. A function gets its browser build, which is a stub.`;
     return imported === undefined ? [] : { detail, package: name, ...imported.place };
   });
   const ofNeeds = [...byPackage].flatMap(([name, ids]) => {

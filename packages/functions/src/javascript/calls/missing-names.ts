@@ -9,18 +9,20 @@ const methods = Object.entries(cloudMembers).flatMap(([name, member]) =>
 );
 
 const PAGE = 'This runs on a server, where there is no page. Return what the page should show.';
-const STORAGE = 'Use cloud.put and cloud.get: they last, too.';
-const REQUIRE = "Import a package or a file by its written name: import { z } from 'zod'.";
+const STORAGE = 'Use cloud.put and cloud.get: their values are stored durably.';
+const REQUIRE = "Import a package or a file with a literal name: import { z } from 'zod'.";
 const EXPORTS = 'A source with `export` is an ES module. Use `export` throughout, or not at all.';
 const BYTES = 'Use Uint8Array with TextEncoder, TextDecoder, atob and btoa.';
 const CLOUD = `cloud has ${methods.slice(0, -1).join(', ')} and ${methods.at(-1)}.`;
-const LIMITS = 'It is switched off for functions: it would reach past their limits.';
-const CRYPTO = "The global crypto is the web's. For Node's: import crypto from 'node:crypto'.";
+const LIMITS = 'It is switched off for functions: it would bypass their limits.';
+const CRYPTO =
+  "The global crypto is the Web Crypto API. For Node's crypto: import crypto from 'node:crypto'.";
 const RUNTIME =
-  'This is neither Deno nor Bun. Their serve and env are here, and the web standards.';
+  'This is neither Deno nor Bun. Only their serve and env, and the web standard APIs, are ' +
+  'available.';
 
 export const insteadOf: ReadonlyMap<string, string> = new Map([
-  ['process', 'Save the function again, and it has process.env.'],
+  ['process', 'Save the function again to get process.env.'],
   ['fs', FILES],
   ['__dirname', FILES],
   ['__filename', FILES],
@@ -35,7 +37,7 @@ export const insteadOf: ReadonlyMap<string, string> = new Map([
   ['module', EXPORTS],
   ['exports', EXPORTS],
   ['XMLHttpRequest', 'Use fetch.'],
-  ['WebSocket', 'A function answers and ends. The live stream is at /api/v1/events.'],
+  ['WebSocket', 'A function ends once it has answered. The live stream is at /api/v1/events.'],
   ['Buffer', `Only a function that is saved on a server has it. ${BYTES}`],
   ['global', 'Use globalThis.'],
   ['WebAssembly', LIMITS],
@@ -48,7 +50,7 @@ export const insteadOf: ReadonlyMap<string, string> = new Map([
   ['Bun', RUNTIME],
   ['caches', 'Keep the response in a key that expires: cloud.put(key, text, { ttlMs }).'],
   ['HTMLRewriter', 'Change the text of the page, or import a package that parses HTML.'],
-  ['WebSocketPair', 'A function answers and ends.'],
+  ['WebSocketPair', 'A function ends once it has answered.'],
   ['EventSource', 'Use fetch.'],
   ['BroadcastChannel', 'Use cloud.send, or a key.'],
   ['FileReader', 'A Blob has text() and bytes().'],
@@ -67,11 +69,15 @@ const missingNamePatterns: ReadonlyMap<string, RegExp> = new Map([
 
 function explainModule(specifier: string, inPackage: () => string | undefined): string {
   if (!specifier.startsWith('.'))
-    return `${insteadOfModule(specifier)} A package is bundled where its name is written out.`;
+    return (
+      `${insteadOfModule(specifier)} A package is bundled only if it is imported with a ` +
+      'literal name.'
+    );
   const name = inPackage();
   return name === undefined
-    ? 'Send it in `files`, and write its name out.'
-    : `The package ${name} cannot be bundled, since it loads files by names that it does not write out. Use another package, or \`fetch\`.`;
+    ? 'Send it in `files`, and import it with a literal name.'
+    : `The package ${name} cannot be bundled, since it loads files by computed names. Use ` +
+        'another package, or `fetch`.';
 }
 
 /**

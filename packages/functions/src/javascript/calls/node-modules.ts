@@ -43,4 +43,6 @@ export const FILES = "There are no files here. Keep it in a key: cloud.get('temp
 
 /** Advice for an author who imports another of Node's modules. */
 export const insteadOfModule = (specifier: string): string =>
-  /^(?:node:)?fs\b/u.test(specifier) ? FILES : `Of Node's modules there are ${NAMES.join(', ')}.`;
+  /^(?:node:)?fs\b/u.test(specifier)
+    ? FILES
+    : `The available Node modules are ${NAMES.join(', ')}.`;

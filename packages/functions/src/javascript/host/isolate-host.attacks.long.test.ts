@@ -454,7 +454,7 @@ describe('memory', () => {
     const other = stage.result(bystander, { answer: replies.answer });
     expect(await stage.failure(definition)).toMatchObject({
       type: 'memory-limit',
-      detail: 'The function f used more than the 8 MB of memory that it may.',
+      detail: 'The function f used more than its limit of 8 MB of memory.',
     });
     replies.next({ status: 'values', values: ['"unharmed"'] });
     expect(await other).toBe('unharmed');

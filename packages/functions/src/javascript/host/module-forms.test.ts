@@ -189,7 +189,7 @@ test('[HOST16] a stack trace gives a script no function but its own', async () =
 });
 
 test.each([
-  ['export const add = () => 1, remove = () => 2', 'exports add and remove. Say which is meant'],
+  ['export const add = () => 1, remove = () => 2', 'exports add and remove. Choose one'],
   ['module.exports = { a() {}, b() {}, c() {} }', 'exports a, b and c.'],
   ['function handler() {}', 'no default export'],
   ['exports.limit = 1; function main() {}', 'no default export'],

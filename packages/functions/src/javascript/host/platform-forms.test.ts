@@ -104,7 +104,7 @@ test.each([
 });
 
 test.each([
-  ['registers a and b. Say which', `${GOOGLE} ff.http('a', f); ff.http('b', f)`],
+  ['registers a and b. Choose one', `${GOOGLE} ff.http('a', f); ff.http('b', f)`],
   ['app.cosmosDB cannot run', `${AZURE} app.cosmosDB('a', {})`],
   ['bindings do not exist', `${AZURE} app.http('a', { extraOutputs: [], handler() {} })`],
   ['bindings do not exist', 'module.exports = (context, req) => { context.bindings.queue = 1 }'],

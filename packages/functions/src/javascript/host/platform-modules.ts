@@ -32,7 +32,10 @@ export function checkPlatformModule(specifier: string): string | undefined {
   if (specifier.startsWith('cloudflare:'))
     return `${specifier} is a module of Cloudflare's own runtime. Export an object with \`fetch(request, env, context)\`, and keep data with cloud.`;
   if (/^next\/(?:cache|navigation|og)$/u.test(specifier))
-    return `${specifier} needs the server of Next.js. There are ${[...OF_NEXT.keys()].join(' and ')}.`;
+    return (
+      `${specifier} needs the server of Next.js. The available modules are ` +
+      `${[...OF_NEXT.keys()].join(' and ')}.`
+    );
   return /^(?:jsr|https?|npm):/u.test(specifier)
     ? `${specifier} cannot be imported: packages come from npm only. Import one by its name, or as npm:name@1.2.3.`
     : undefined;

@@ -287,8 +287,8 @@ function watch(data: WatchdogThreadData): never {
       end(
         entry,
         'memory-limit',
-        `The worker process grew to ${mb} MB; it may have ${mbMax} MB. ` +
-          'Keep less in memory, or read and write fewer keys in one invocation.',
+        `The worker process grew to ${mb} MB; the limit is ${mbMax} MB. Keep less in memory, ` +
+          'or read and write fewer keys in one invocation.',
       );
     } else if (entry !== undefined) checkEntry(entry, ranMs);
     if (process.ppid !== parentPid) die();

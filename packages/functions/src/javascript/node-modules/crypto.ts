@@ -74,7 +74,7 @@ type Pair = ReturnType<typeof generateKeyPairSync>;
 /** Its callback gets the keys one by one, and its promise gets them together. */
 function generateKeyPair(type: string, ...rest: readonly unknown[]): void {
   const callback: unknown = rest.at(-1);
-  if (typeof callback !== 'function') throw new TypeError('The last argument is a callback.');
+  if (typeof callback !== 'function') throw new TypeError('The last argument must be a callback.');
   const done: Callback<Pair> = (error, pair) =>
     void Reflect.apply(callback, undefined, [error, pair?.publicKey, pair?.privateKey]);
   Reflect.apply(withCallback(generateKeyPairSync), undefined, [type, ...rest.slice(0, -1), done]);

@@ -24,7 +24,7 @@ export function viewOf(data: Data, encoding?: BufferEncoding): Uint8Array {
   if (ArrayBuffer.isView(data))
     return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   if (data instanceof ArrayBuffer) return new Uint8Array(data);
-  const error = new TypeError(`The data must be a string or bytes; this is ${typeof data}.`);
+  const error = new TypeError(`The data must be a string or bytes; got ${typeof data}.`);
   throw Object.assign(error, { code: 'ERR_INVALID_ARG_TYPE' });
 }
 
@@ -42,7 +42,8 @@ export const withCallback =
   <Values extends unknown[], Value>(compute: (...values: Values) => Value) =>
   (...all: [...Values, Callback<Value>]): void => {
     const callback = all.at(-1);
-    if (typeof callback !== 'function') throw new TypeError('The last argument is a callback.');
+    if (typeof callback !== 'function')
+      throw new TypeError('The last argument must be a callback.');
     void new Promise((resolve) =>
       resolve(Reflect.apply(compute, undefined, all.slice(0, -1))),
     ).then(

@@ -58,11 +58,12 @@ function failureOf(code: string, name: string, range: string): Failure {
     case 'E401':
     case 'E403':
       return notFound(
-        `The registry does not give ${name} to this server (${code}). Check its .npmrc.`,
+        `The registry denied this server access to ${name} (${code}). Check its .npmrc.`,
       );
     case 'EINTEGRITY':
       return notFound(
-        `The server's registry has another ${name} ${range} than the lock file, or another package that it depends on. Check the server's .npmrc.`,
+        `The server's registry has a copy of ${name} ${range}, or of one of its ` +
+          "dependencies, that differs from the lock file. Check the server's .npmrc.",
       );
     case 'EBADPLATFORM':
     case 'EALLOWGIT':

@@ -132,12 +132,14 @@ export class PackageStore {
       this.#settings.isOffline
         ? {
             type: 'package-not-found',
-            detail: `${missing}, and PACKAGES=offline lets it ask no registry.`,
+            detail: `${missing}, and PACKAGES=offline prevents it from contacting a registry.`,
             package: name,
           }
         : {
             type: 'role-needed',
-            detail: `${missing}, and installing needs Owner. Ask the owner to save a function that imports it.`,
+            detail:
+              `${missing}, and installing needs the Owner role. Ask the owner to save a ` +
+              'function that imports it.',
             package: name,
           },
     );

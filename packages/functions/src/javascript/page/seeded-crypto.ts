@@ -16,7 +16,7 @@ function bytesOf(data: unknown): Uint8Array {
   if (ArrayBuffer.isView(data))
     return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   if (data instanceof ArrayBuffer) return new Uint8Array(data);
-  throw new TypeError('Bytes are an ArrayBuffer, a typed array or a DataView.');
+  throw new TypeError('Bytes must be an ArrayBuffer, a typed array or a DataView.');
 }
 
 async function digest(algorithm: string | { readonly name: string }, data: unknown) {
@@ -24,7 +24,7 @@ async function digest(algorithm: string | { readonly name: string }, data: unkno
   const hash = HASHES.get(name.toUpperCase());
   if (hash !== undefined) return hash(bytesOf(data)).slice().buffer;
   throw new DOMException(
-    `crypto.subtle.digest knows SHA-1, SHA-256, SHA-384 and SHA-512; this is ${name}.`,
+    `crypto.subtle.digest knows SHA-1, SHA-256, SHA-384 and SHA-512; got ${name}.`,
     'NotSupportedError',
   );
 }

@@ -6,7 +6,7 @@ import type { HandlerContext } from './serve.ts';
 /** The part of a call's time that is kept for returning its response, within these bounds. */
 const RESERVE = { share: 0.1, minMs: 50, maxMs: 500 };
 const OUT_OF_TIME =
-  "A promise of waitUntil did not settle within the function's timeoutMs, and was given up.";
+  "A promise of waitUntil did not settle within the function's timeoutMs, and was abandoned.";
 
 export class Background {
   readonly #pending: Promise<unknown>[] = [];

@@ -37,7 +37,7 @@ function* listenersOf(type: string): Generator<(event: object) => unknown> {
 }
 
 const NO_RESPONSE =
-  'No listener has called respondWith, and no origin server is behind a function to answer instead.';
+  'No listener called respondWith, and no origin server is behind a function to answer instead.';
 
 async function dispatchFetch(request: Request, context: WorkerContext): Promise<unknown> {
   const responses: unknown[] = [];

@@ -94,7 +94,9 @@ export function analyzeSource<Imports>(
   const refuse = ({ failure: { file, ...rest } }: Result<unknown> & { ok: false }): Result<never> =>
     fail({ ...rest, ...(file !== undefined && { file }), function: name });
   if (!NAME_PATTERN.test(name)) {
-    const detail = `A name starts with a letter or _ and has at most 64 letters, digits, _ and -; this one is ${JSON.stringify(name)}.`;
+    const detail =
+      'A name must start with a letter or _ and have at most 64 letters, digits, _ and -; ' +
+      `got ${JSON.stringify(name)}.`;
     return fail({ type: 'invalid-name', detail, function: name });
   }
   const parsed = parseSource(input, stripTypes);

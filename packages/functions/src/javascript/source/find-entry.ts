@@ -235,7 +235,8 @@ export function chooseExport(
     meant === undefined ? names : [meant];
   if (second === undefined) return only === undefined ? refuse(NO_ENTRY) : choose(only);
   return refuse(
-    `The source exports ${listed(names)}. Say which is meant: name it in "export", or make it the default export.`,
+    `The source exports ${listed(names)}. Choose one: name it in "export", or make it the ` +
+      'default export.',
     all.get(second),
   );
 }

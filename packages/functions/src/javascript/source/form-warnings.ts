@@ -13,5 +13,10 @@ export const ofPortsForm = (form: AdaptedForm): string =>
 
 export const ofEventFormat = (isFormat1: boolean): string =>
   isFormat1
-    ? `This gets API Gateway's event format 1.0, because it reads a header by a name with a capital letter. Of a repeated query parameter it then gets the last value. Set "form": "lambda" for format 2.0, or "form": "lambda-1.0" to keep this, ${WHERE}.`
-    : `This gets API Gateway's event format 2.0, as its saved version does. That has all headers in lower case, but it reads one by a name with a capital letter. Set "form": "lambda-1.0" for format 1.0, or "form": "lambda" to keep this, ${WHERE}.`;
+    ? "This gets API Gateway's event format 1.0, because it reads a header by a name with a " +
+      'capital letter. In that format, a repeated query parameter has only its last value. ' +
+      `Set "form": "lambda" for format 2.0, or "form": "lambda-1.0" to keep this, ${WHERE}.`
+    : "This gets API Gateway's event format 2.0, as its saved version does. That format has " +
+      'all header names in lower case, but the function reads a header name with a capital ' +
+      'letter. Set "form": "lambda-1.0" for format 1.0, or "form": "lambda" to keep this, ' +
+      `${WHERE}.`;

@@ -115,7 +115,8 @@ function findUnsupported(
     computed &&
     refuse(
       computed,
-      "Imports are bundled when the function is saved, so their names must be written out: import('zod').",
+      'Imports are bundled when the function is saved, so their names must be string ' +
+        "literals: import('zod').",
     )
   );
 }

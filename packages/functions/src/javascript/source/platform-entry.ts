@@ -92,15 +92,15 @@ function registeredEntry(
   const [first, second] = meant;
   if (first === undefined || (second !== undefined && named.export === undefined)) {
     const names = listed(all.map(({ name = 'one with a computed name' }) => name));
-    return refuse(
-      `The source registers ${names}. Say which is meant: name it in "export".`,
-      second?.call,
-    );
+    return refuse(`The source registers ${names}. Choose one: name it in "export".`, second?.call);
   }
   const { form, method, given, call } = first;
   const options = membersOf(exports.follow(given));
   if (form === 'azure' && !AZURE_TRIGGERS.test(method))
-    return refuse(`app.${method} cannot run here. There are requests, timers and messages.`, call);
+    return refuse(
+      `app.${method} cannot run here. Only requests, timers and messages are supported.`,
+      call,
+    );
   if (LISTENS.test(makerOf(given, exports))) return refuse(NO_SERVER, given);
   const binding = ['return', 'extraInputs', 'extraOutputs'].find((name) => options.has(name));
   if (binding !== undefined) return refuse(NO_BINDINGS, options.get(binding));

@@ -17,7 +17,8 @@ function refuse(pattern: Pattern): Result<never> {
   const detail =
     pattern.type === 'RestElement'
       ? 'A rest parameter has no port. Take one parameter that is an array, for example `(items) => …`.'
-      : 'A destructured parameter has no name to be a port. Name it and take it apart inside: `(point) => { const { x, y } = point … }`.';
+      : 'A destructured parameter has no name, so it cannot be a port. Name it, and ' +
+        'destructure it in the body: `(point) => { const { x, y } = point … }`.';
   return fail({ type: 'unsupported-signature', detail, ...placeOf(pattern) });
 }
 

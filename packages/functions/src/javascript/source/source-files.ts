@@ -113,7 +113,7 @@ export class SourceFiles {
     const module = parseSource(
       { source, language, project: this.project },
       this.#stripTypes,
-      'let its name end in .ts',
+      'use a name that ends in .ts',
     );
     return module.ok ? succeed({ ...module.value, file }) : fail({ ...module.failure, file });
   }

@@ -69,7 +69,7 @@ test.each([
     'bindings has no doc',
     'module.exports = (context, req) => { context.log(context.bindings.doc) }',
   ],
-  ['triggers beside HTTP', 'module.exports = (context, myBlob) => { context.log(myBlob) }'],
+  ['triggers other than HTTP', 'module.exports = (context, myBlob) => { context.log(myBlob) }'],
   [
     'has no cookies',
     'class A { of(r) { r.cookies.a } } const a = new A(); exports.a = (req, res) => res.send(a.of(req))',
@@ -86,7 +86,7 @@ test.each([
   ['has no sendFile', 'exports.a = (req, res) => res.status(200) && res.sendFile("a")'],
   ['cannot import fs', 'exports.handler = () => require("fs").readFileSync("a")'],
   ["Cloudflare's own", worker('await import("cloudflare:sockets")')],
-  ['must be written out', 'exports.handler = (event) => require(event.name)'],
+  ['must be string literals', 'exports.handler = (event) => require(event.name)'],
   [
     'node:http has no createServer',
     'import http from "http"; export default () => http.createServer()',

@@ -20,7 +20,7 @@ const WARNINGS_MAX = 20;
 const DETAIL_LENGTH_MAX = 500;
 
 export const UNCHECKED: readonly FunctionWarning[] = [
-  { detail: 'The source is too large to be checked for what does not exist here.' },
+  { detail: 'The source is too large to be checked for unsupported APIs.' },
 ];
 
 interface Build extends KnownModules {

@@ -26,7 +26,7 @@ import { checkOfEnv, envOfCallbacks, NO_BINDINGS } from './missing-bindings.ts';
 import { missingOrigin, NO_ORIGIN } from './missing-origin.ts';
 import { Reads, readsBelow } from './reads.ts';
 
-const NO_PLACE = 'A request has no place.';
+const NO_PLACE = 'Requests have no geolocation data.';
 const BY_CALLERS = 'The function gets what a request, a schedule or an invocation sends it.';
 
 const REQUEST = either(
@@ -56,7 +56,7 @@ const LAMBDA_EVENT: Check = either(
   hasNot('An event at a URL', {
     'requestContext.authorizer':
       "An endpoint has no authorizer. Check the request's token in the function.",
-    'requestContext.connectionId': 'An endpoint takes no WebSocket.',
+    'requestContext.connectionId': 'An endpoint does not accept WebSockets.',
   }),
 );
 const LAMBDA_CONTEXT = hasOnly(
@@ -189,7 +189,7 @@ function missingTriggers(subject: Subject): readonly MissingMember[] {
   const { adapter } = entry;
   const exported = exportOf(subject);
   const never = (name: string): string =>
-    `Nothing calls ${name} here. There are requests and schedules.`;
+    `Nothing calls ${name} here. Only requests and schedules are supported.`;
   if (adapter?.variant === 'listener')
     return modules
       .flatMap(listeningIn)
@@ -238,7 +238,7 @@ function missingTriggers(subject: Subject): readonly MissingMember[] {
         {
           node: input,
           module: own.module,
-          detail: `Azure's triggers beside HTTP and timers do not exist here. ${BY_CALLERS}`,
+          detail: `Azure's triggers other than HTTP and timers do not exist here. ${BY_CALLERS}`,
         },
       ]
     : [];

@@ -36,9 +36,12 @@ const OF_PACKAGES: ReadonlyMap<string, Readonly<Record<string, string>>> = new M
   ['next/server', { 'NextResponse.next': NO_ORIGIN, 'NextResponse.rewrite': NO_ORIGIN }],
   [
     '@vercel/functions',
-    { geolocation: 'A request has no place.', next: NO_ORIGIN, rewrite: NO_ORIGIN },
+    { geolocation: 'Requests have no geolocation data.', next: NO_ORIGIN, rewrite: NO_ORIGIN },
   ],
-  ['@vercel/edge', { geolocation: 'A request has no place.', next: NO_ORIGIN, rewrite: NO_ORIGIN }],
+  [
+    '@vercel/edge',
+    { geolocation: 'Requests have no geolocation data.', next: NO_ORIGIN, rewrite: NO_ORIGIN },
+  ],
   ['@netlify/blobs', { '*': NO_BLOBS }],
   [
     '@azure/functions',
@@ -89,7 +92,8 @@ function computedRequireIn(module: SourceModule): readonly MissingMember[] {
         {
           ...first,
           detail:
-            'Imports are bundled when the function is saved, so their names must be written out.',
+            'Imports are bundled when the function is saved, so their names must be string ' +
+            'literals.',
         },
       ]
     : [];

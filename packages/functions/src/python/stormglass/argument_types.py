@@ -200,7 +200,7 @@ def _of_dict(key_kind: Any, value_kind: Any, scope: dict[str, Any]) -> Convert:
             return _passed_on(value, dict, remarks)
         converted = {to_key(key, remarks): _at(key, to_value, one, remarks) for key, one in value.items()}
         if len(converted) < len(value):
-            raise _UnfitError("has two keys that spell the same value")
+            raise _UnfitError("has two keys that convert to the same value")
         return converted
 
     return convert
@@ -337,7 +337,7 @@ def _with_warning(name: str, annotation: Any, scope: dict[str, Any]) -> Convert:
         if is_made and value is not None and not isinstance(value, tuple(kinds)):
             got = f"{value.__class__.__name__} in place of {kinds[0].__name__}"
             write_line(
-                "warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted."
+                "warn", f"The parameter {name} received {got}. With @stormglass.typed it is converted."
             )
         return value
 
@@ -356,9 +356,7 @@ def _as_sent(name: str, convert: Convert) -> Convert:
         except _UnfitError:
             pass
         got = "a string in place of its type"
-        write_line(
-            "warn", f"The parameter {name} has received {got}. With @stormglass.typed it is converted."
-        )
+        write_line("warn", f"The parameter {name} received {got}. With @stormglass.typed it is converted.")
         return value
 
     return check
@@ -405,7 +403,7 @@ def converter_for(
                 del converted[name]
             if remarks:
                 write_line(
-                    "warn", f"The parameter {name} has received {remarks[0]}, which is passed on as it is."
+                    "warn", f"The parameter {name} received {remarks[0]}, which is passed on as it is."
                 )
         return converted
 

@@ -74,7 +74,7 @@ class AsyncExchange(Exchange):
 
     def close(self) -> None:
         if not self._has_ended:
-            self._error = NetworkError(errno.ECONNABORTED, "The connection has ended with its call.")
+            self._error = NetworkError(errno.ECONNABORTED, "The connection was closed when its call ended.")
         self._is_closed = True
         super().close()
         self._wanted.release()

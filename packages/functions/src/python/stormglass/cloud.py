@@ -151,7 +151,7 @@ class Cloud:
     ) -> Any:
         if not callable(change):
             raise TypeError(
-                "cloud.update: the second argument is a function from the old value to the new one."
+                "cloud.update: the second argument must be a function from the old value to the new one."
             )
 
         def update() -> Any:

@@ -24,7 +24,7 @@ _ids = itertools.count(1)
 def only_http() -> OSError:
     return NetworkError(
         errno.ENETUNREACH,
-        "A function has no sockets. Only HTTP leaves it, as from urllib, requests, httpx, aiohttp or boto3.",
+        "A function has no sockets. It has only HTTP, as with urllib, requests, httpx, aiohttp or boto3.",
     )
 
 

@@ -32,6 +32,6 @@ def warn(earlier: set[Any], tasks: int) -> None:
         if number > 0:
             output.write_line(
                 "warn",
-                f"The function has returned with {number} {noun}{'' if number == 1 else 's'} still at work. "
+                f"The function returned with {number} {noun}{'' if number == 1 else 's'} still running. "
                 f"That work is dropped. {remedy} each {noun} first, or pass its work to cloud.start.",
             )

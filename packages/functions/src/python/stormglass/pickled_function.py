@@ -96,7 +96,7 @@ class PickledFunction:
         else:
             data = pickles.get_parts(self._parts, library.cloud)
             if hashlib.sha256(data).hexdigest() != self._text:
-                raise ValueError(f"The key {self._parts[0]} or a further one was changed. Register it again.")
+                raise ValueError(f"The key {self._parts[0]} or a later part was changed. Register it again.")
         function = self._load(data)
         kind, given = function if function.__class__ is tuple else (function, ())
         if not isinstance(kind, type):

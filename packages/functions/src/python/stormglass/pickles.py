@@ -81,7 +81,7 @@ def _signature_of(data: bytes, keys: Keys) -> str:
     if not _SIGNING_KEY.fullmatch(key := keys.secret(SIGNING_SECRET)):
         raise ValueError(
             f"A pickle needs the readable secret {SIGNING_SECRET}, of 64 hexadecimal digits. "
-            "Cloudburst's client makes it at `register`, if no secret has that name."
+            "Cloudburst's client creates it at `register`, if no secret has that name."
         )
     return blake2b(data, key=bytes.fromhex(key), digest_size=32).hexdigest()
 

@@ -45,7 +45,7 @@ def _check(*materials: Any, may_be_meant: bool = False) -> None:
         if Inexact.fails or not may_be_meant:
             # Verifiers of signatures catch a `ValueError`, and would answer that the signature is wrong.
             raise RuntimeError(f"{cause}, so this result would be wrong. {remedy}")
-        Inexact.warn(f"{cause}, so this hash is not that of its value. {remedy}")
+        Inexact.warn(f"{cause}, so this hash is not the hash of its value. {remedy}")
 
 
 class _Hash:

@@ -74,7 +74,7 @@ def _bytes_of(part: object) -> bytes:
         return part.encode()
     if isinstance(part, (bytes, bytearray, memoryview)):
         return bytes(part)  # pyright: ignore[reportUnknownArgumentType]
-    raise TypeError(f"A part of a response's body is a str or bytes, not of the type {type(part).__name__}.")
+    raise TypeError(f"A part of a response's body must be a str or bytes, not {type(part).__name__}.")
 
 
 def _respond(response: dict[str, Any], wire: Wire) -> dict[str, Any]:

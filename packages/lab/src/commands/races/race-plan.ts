@@ -184,7 +184,7 @@ function planOfFile(
     },
     pairingsOf: (experiment) => (rule ? [pairingOf(experiment)] : ownPairings(experiment)),
     rule: rule?.source === NO_ANOMALY.source ? undefined : rule,
-    remarks: drawn.map((name) => `The folder has no DAG ${name}, so that of the file is played.`),
+    remarks: drawn.map((name) => `The folder has no DAG ${name}, so the file’s DAG is played.`),
   };
 }
 

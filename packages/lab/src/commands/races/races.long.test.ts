@@ -589,7 +589,7 @@ describe('a refusal', () => {
     [['buy'], 'buy needs a value for item'],
     [['bye'], 'no function or DAG bye'],
     [['order', '{"item": "tea"}'], 'by node'],
-    [['dags/order.json'], 'say dags/order'],
+    [['dags/order.json'], 'write dags/order'],
     [[...TEA, '--level', 'strict'], 'takes one of lww'],
     [[...TEA, '--budget', 'more'], 'from 1 to 100'],
     [['ambiguous'], 'functions/ambiguous.ts:2:'],

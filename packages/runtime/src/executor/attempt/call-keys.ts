@@ -80,8 +80,10 @@ export function warningOfHiddenKey({ firstRun }: Start, { item: own }: CallId): 
     if (list.eachKey !== undefined || warnedLists.has(list)) continue;
     warnedLists.add(list);
     return (
-      `An item of ${list.id.path} has read cloud.invocation.key, and sends a request without its text. If that ` +
-      "has a part or a hash of it, an item that has moved since the failed run sends another's key. Give the node an eachKey."
+      `An item of ${list.id.path} read cloud.invocation.key, but sent a request that does ` +
+      'not contain that key. If the request contains a part or a hash of the key, an item ' +
+      "that has moved since the failed run sends another item's key. Give the node an " +
+      'eachKey.'
     );
   }
   return undefined;

@@ -31,7 +31,8 @@ const countOf = {
 
 type Counts = Pick<OmittedEvent, (typeof countOf)[AccessKind] | 'calls'>;
 
-const LINES_OMITTED = 'Log lines are left out here: they come faster than the server takes them.';
+const LINES_OMITTED =
+  'Log lines are left out here, because they were written faster than the server could record them.';
 
 export type CallOrigin = Pick<
   OmittedEvent,

@@ -28,7 +28,7 @@ const EVENT_FRAME_BYTES = 8;
 
 const TOO_LARGE: Failure = {
   type: 'value-too-large',
-  detail: `A chunk may have ${CHUNK_BYTES_MAX / 2 ** 20} MB.`,
+  detail: `A chunk may have at most ${CHUNK_BYTES_MAX / 2 ** 20} MB.`,
 };
 
 const NO_EVENT = { kind: 'event', value: 'null' } as const;

@@ -822,7 +822,7 @@ export class CloudApi {
     call.session = merged.session;
     const [conflict] = merged.conflicts;
     if (conflict === undefined) return true;
-    const cause = `${call.path} read ${conflict} in versions that do not go together.`;
+    const cause = `${call.path} read ${conflict} in incompatible versions.`;
     this.#options.restart(call, reasonOf(merged, cause));
     return false;
   }

@@ -18,8 +18,8 @@ export const expiryText = (expiresAtMs: number | undefined): EncodedValue | unde
   expiresAtMs === undefined ? undefined : JSON.stringify(isoTimeOfMs(expiresAtMs));
 
 export const droppedExpiryWarning = (key: Key): string =>
-  `cloud.update has dropped the expiry of ${key}, so the new value stays for ever. ` +
-  'Pass keepTtl: true to keep the expiry, or keepTtl: false if you mean to drop it.';
+  `cloud.update dropped the expiry of ${key}, so the new value never expires. Pass keepTtl: ` +
+  'true to keep the expiry, or keepTtl: false if you mean to drop it.';
 
 const OPTIONS = {
   javascript: 'keepTtl: true to keep the expiry, keepTtl: false to drop it, or a new ttlMs',
@@ -29,7 +29,7 @@ const OPTIONS = {
 export const unstatedExpiry = (key: Key, language?: string): Failure => ({
   type: 'invalid-request',
   detail:
-    `The value of ${key} expires, and cloud.update does not say what becomes of that. ` +
+    `The value of ${key} expires, and cloud.update does not say whether to keep the expiry. ` +
     `Pass ${OPTIONS[language === 'python' ? language : 'javascript']}.`,
   key,
 });

@@ -125,7 +125,7 @@ export class Messenger {
       return undefined;
     }
     if (call.local.start.holds !== undefined && place.invocation !== call.local.invocation) {
-      call.traceBudget?.log('warn', `The dry run has not sent the message to ${mail.to}.`);
+      call.traceBudget?.log('warn', `The dry run did not send the message to ${mail.to}.`);
       reply({ status: 'done' });
       return undefined;
     }
@@ -278,8 +278,9 @@ const OUTBOX_FULL: CloudReply = {
   failure: {
     type: 'value-too-large',
     detail:
-      `The messages of this call that are still in progress would exceed ${OUTBOX_LENGTH_MAX / 2 ** 20} MB, ` +
-      'so this one was not sent. Await cloud.send before sending more.',
+      'The messages of this call that are still in progress would exceed ' +
+      `${OUTBOX_LENGTH_MAX / 2 ** 20} MB, so this message was not sent. Await cloud.send ` +
+      'before sending more.',
   },
 };
 

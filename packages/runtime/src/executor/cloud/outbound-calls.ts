@@ -133,7 +133,9 @@ function refusalOf(request: FetchRequest, bodyBytesMax: number): string | undefi
 
 const heldFailure = (request: FetchRequest): Failure => ({
   type: 'request-held',
-  detail: `The dry run has not sent ${request.method} ${tracedPartsOf(request).url}, and has no answer to it.`,
+  detail:
+    `The dry run did not send ${request.method} ${tracedPartsOf(request).url}, and has no ` +
+    'response for it.',
 });
 
 export class OutboundCalls {

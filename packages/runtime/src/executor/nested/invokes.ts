@@ -35,7 +35,7 @@ export interface InvokesOptions extends StartsOptions {
 
 export const tooDeep = (name: string): Failure => ({
   type: 'function-failed',
-  detail: `With ${name}, calls would lie more than ${FLOW_LIMITS.nestingMax} deep inside each other.`,
+  detail: `With ${name}, calls would be nested more than ${FLOW_LIMITS.nestingMax} levels deep.`,
 });
 
 const replyOfFailure = (failure: Failure): CloudReply =>
@@ -200,7 +200,7 @@ export class Invokes implements Callings {
     call.session = before.lasting === undefined ? undroppable(merged.session) : merged.session;
     call.flushedWrites?.noteChanges(before, kept);
     if (conflict !== undefined) {
-      const cause = `${id.path} and its caller read ${conflict} in versions that do not go together.`;
+      const cause = `${id.path} and its caller read ${conflict} in incompatible versions.`;
       calls.restart(call.local, call.node, call.session, reasonOf(merged, cause));
     } else if (key !== undefined) {
       const detail = `${id.path} and its caller wrote ${key} as lattices of different kinds.`;

@@ -24,7 +24,7 @@ export const joinWith =
     const [conflict] = merged.conflicts;
     const [key] = merged.mismatches;
     if (conflict !== undefined) {
-      const cause = `Two calls that meet at ${path} read ${conflict} in versions that do not go together.`;
+      const cause = `Two calls that meet at ${path} read ${conflict} in incompatible versions.`;
       calls.restart(local, node, session, reasonOf(merged, cause));
       return { session, outcome: STOPPED };
     }

@@ -28,9 +28,11 @@ interface ListKeyOptions {
 }
 
 const changedText = (path: string, changed: readonly number[]): string =>
-  `In ${path}, the items at these positions have changed since their keys were sent: ${changed.slice(0, NAMED_MAX).join(', ')}` +
-  `${changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : ''}. They keep those keys, so a service takes ` +
-  'their requests for repeats. If they are other items, give the node an "eachKey".';
+  `In ${path}, the items at these positions have changed since their idempotency keys were ` +
+  'sent: ' +
+  `${changed.slice(0, NAMED_MAX).join(', ')}${changed.length > NAMED_MAX ? ` and ${changed.length - NAMED_MAX} more` : ''}. ` +
+  'They keep those keys, so a service will treat their requests as repeats. If they are ' +
+  'different items, give the node an "eachKey".';
 
 const outline = z.object({ eachKey: z.string().optional(), digests: z.string() });
 

@@ -33,7 +33,7 @@ export function itemsOf(
   if (!Array.isArray(list)) {
     const shown =
       text === undefined ? 'nothing' : text.length > 40 ? `${text.slice(0, 40)}…` : text;
-    const detail = `${path} goes through the list in ${port}, but got ${shown}.`;
+    const detail = `${path} expects a list in ${port}, but got ${shown}.`;
     return fail({ type: 'not-a-list', detail, parameter: port });
   }
   if (list.length <= FLOW_LIMITS.itemsMax) return succeed(list.map((item) => JSON.stringify(item)));

@@ -11,7 +11,9 @@ import type {
 import { OWN_KEY } from '../../protocol/values/request-findings.ts';
 import type { Mismatch } from './compare-request.ts';
 
-const SEND = `check the service's records, and use "stormglass retry --send", which sends every request as it is, also those that have succeeded under another key`;
+const SEND =
+  'check the service\'s records, and use "stormglass retry --send", which sends every request ' +
+  'as it is, even those that already succeeded under another key';
 const VARYING =
   'If they differ only by the time or a random value, take that from an input or a committed key.';
 
@@ -26,19 +28,26 @@ const shownOf = ({ call, method, url, idempotencyKey, body }: ShownRequest): Sho
 function remedyOf(request: KeyedRequest, { kind, earlier }: Mismatch): string {
   if (kind === 'unknown' || earlier === undefined) return `To continue, ${SEND}.`;
   if (request.exactDigest !== undefined)
-    return `The key is in the URL or the body, so only the same call can repeat it. Retry with the former data, or ${SEND}.`;
+    return (
+      'The key is in the URL or the body, so only the same call can repeat it. Retry with ' +
+      `the original data, or ${SEND}.`
+    );
   if (kind === 'moved' && !request.hasCallKey && !earlier.hasCallKey)
     return (
-      `If a package draws the key, ${SEND}. If they are two things, give the function "idempotencyKeys": "own". ` +
-      'Otherwise retry with the former key, so that the service can tell.'
+      `If a package generates the key, ${SEND}. If the two requests are separate operations, ` +
+      'give the function "idempotencyKeys": "own". Otherwise retry with the original key, so ' +
+      'that the service can detect the repeat.'
     );
   if (kind === 'moved')
-    return `Retry with that request under its former key, so that the service can tell. Or ${SEND}.`;
+    return (
+      'Retry with that request under its original key, so that the service can detect the ' +
+      `repeat. Or ${SEND}.`
+    );
   const isSameCall = pathOfCallName(request.call) === pathOfCallName(earlier.call);
   return (
-    `${OWN_KEY}, and retry: a request whose URL and body are unchanged is then not sent again, and any other is. ` +
-    `If both stand for the same thing, ${SEND}.` +
-    (isSameCall ? ` ${VARYING}` : '')
+    `${OWN_KEY}, and retry: a request whose URL and body are unchanged is then not sent ` +
+    'again, but any other request is. If both are the same operation, ' +
+    `${SEND}.${isSameCall ? ` ${VARYING}` : ''}`
   );
 }
 
@@ -51,12 +60,22 @@ export const stoppedRequestOf = (request: KeyedRequest, mismatch: Mismatch): Sto
 
 function causeOf({ kind, request, earlier }: StoppedRequest): string {
   if (earlier === undefined)
-    return 'The requests of the failed run were not kept, so nothing shows that its key still stands for the same thing.';
-  const sent = `${earlier.call} has sent ${earlier.method} ${earlier.url} before`;
+    return (
+      'The requests of the failed run were not kept, so there is no way to check that this ' +
+      'key still identifies the same operation.'
+    );
+  const sent = `${earlier.call} sent ${earlier.method} ${earlier.url} earlier`;
   if (kind === 'reused-key')
-    return `${sent} with that key, ${earlier.url === request.url ? 'and another body' : 'for another URL'}. The service would take the two for one.`;
+    return (
+      `${sent} with that key, ` +
+      `${earlier.url === request.url ? 'but with a different body' : 'for a different URL'}. ` +
+      'The service would treat the two requests as one.'
+    );
   const answer = earlier.status === undefined ? 'no answer' : `the answer ${earlier.status}`;
-  return `${sent} with the same content and the key ${earlier.idempotencyKey}, and has received ${answer}. The service may act twice.`;
+  return (
+    `${sent} with the same content and the key ${earlier.idempotencyKey}, and received ` +
+    `${answer}. The service may act twice.`
+  );
 }
 
 /** The message omits the bodies, because an endpoint may be configured to keep them out of the history. */
@@ -64,6 +83,8 @@ export function failureOfStopped(stopped: StoppedRequest): Failure {
   const { call, method, url, idempotencyKey } = stopped.request;
   return {
     type: 'retry-does-not-fit',
-    detail: `${call} has not sent ${method} ${url} with the key ${idempotencyKey}. ${causeOf(stopped)} ${stopped.remedy}`,
+    detail:
+      `${call} did not send ${method} ${url} with the key ${idempotencyKey}. ` +
+      `${causeOf(stopped)} ${stopped.remedy}`,
   };
 }

@@ -82,7 +82,7 @@ test('of responses that are too large together, only the largest are dropped', (
 
 test.each([
   ['a time in the body', true, 'first', 'at=2', 'the time or a random value'],
-  ['a drawn key', false, 'second', 'at=1', 'If a package draws the key'],
+  ['a drawn key', false, 'second', 'at=1', 'If a package generates the key'],
 ])('the remedy of a stop after a 503 names %s', (_, hasCallKey, key, body, words) => {
   const failed = runAfter();
   failed.post('first', { hasCallKey, body: 'at=1', status: 503 });

@@ -236,7 +236,7 @@ test.each(
     restart
     key=k1 body=tea replays=1 -> replay
     end -> reused-key`,
-    'a response under another key is silent only if a package draws the keys': `
+    'a response under another key is silent only if a package generates the keys': `
     key=x body=refund -> sent, 201
     retry
     key=y body=refund keys=drawn -> gets the response of x

@@ -26,7 +26,9 @@ export const isPlatformFault = (candidate: Pick<Failure, 'type' | 'limit'> | und
 /** The failure for a direct message that was never acknowledged. */
 export const unansweredMail = (to: string): Failure => ({
   type: 'unavailable',
-  detail: `The function at ${to} did not answer: it cannot be reached, or its inbox is full. Whether it has this one is not known.`,
+  detail:
+    `The function at ${to} did not answer: it cannot be reached, or its inbox is full. It ` +
+    'may or may not have received this message.',
   recipient: to,
 });
 

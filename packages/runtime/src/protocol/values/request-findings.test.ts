@@ -26,5 +26,5 @@ test('a new mark is judged by its field, and a mark of 1.3.0 by its message', ()
   expect(isMarkOfRepeat({ ...mark, isAbandoned: false })).toBe(false);
   const stored = { message: 'An earlier attempt, try or run has sent a POST', cases: ['a'] };
   expect(isMarkOfRepeat(stored)).toBe(true);
-  expect(isMarkOfRepeat({ ...stored, message: 'The run has sent a POST' })).toBe(false);
+  expect(isMarkOfRepeat({ ...stored, message: 'The run sent a POST' })).toBe(false);
 });

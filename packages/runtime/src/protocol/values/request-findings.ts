@@ -6,7 +6,7 @@ import { tagOfText, topNodeOf } from '@stormglass/core';
 import { MARKED_CASES_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
 import type { Findings, RequestFinding, RequestMark } from './keyed-requests.ts';
 
-export const OWN_KEY = "Make the idempotency key from an id of your own, such as the invoice's";
+export const OWN_KEY = 'Derive the idempotency key from an id of your own, such as an invoice id';
 
 const KEYLESS = ' keyless';
 
@@ -45,7 +45,8 @@ export const harmlessRemedy = (host: string): string =>
   `If requests to this host change nothing that matters, say "stormglass host add ${host} --harmless".`;
 
 const HANDLER_REMEDY =
-  'If the onFailure handler undoes such requests, give it the port "requests". The run then gets no entry.';
+  'If the onFailure handler undoes such requests, give it the port "requests". The run then ' +
+  'gets no entry in To do.';
 
 /**
  * Adapts the remedy in a failed run's marks to how the run ended. If a failure handler has started, the marks
@@ -72,26 +73,34 @@ const TEXTS: Readonly<
   Record<RequestFinding['kind'], (request: string, one: RequestFinding) => string>
 > = {
   moved: (request, finding) =>
-    `The run has sent ${request} under another idempotency key than before. The service may have acted twice. ${CHECK} ${stableKey(finding)}`,
+    `The run sent ${request} under a different idempotency key than before. The service may ` +
+    `have acted twice. ${CHECK} ${stableKey(finding)}`,
   'reused-key': (request, { hasCallKey }) =>
-    `The run has sent ${request} with an idempotency key that has gone with another request before. The ` +
-    `service may have taken it for a repeat, and not have acted. ${CHECK} ${hasCallKey === false ? '' : `${OWN_KEY}. `}${SAME_CONTENT}`,
+    `The run sent ${request} with an idempotency key that was already used for a different ` +
+    `request. The service may have treated it as a repeat and ignored it. ${CHECK} ` +
+    `${hasCallKey === false ? '' : `${OWN_KEY}. `}${SAME_CONTENT}`,
   'after-doubt': (request, finding) =>
-    `The run has repeated ${request} under another idempotency key, after no answer or a server's error. The service may have acted twice. ${CHECK} ${stableKey(finding)}`,
+    `The run repeated ${request} under a different idempotency key, after no response or a ` +
+    `server error. The service may have acted twice. ${CHECK} ${stableKey(finding)}`,
   unknown: (request) =>
-    `The requests of the failed run were not kept, so nothing shows that the key of ${request} still stands for the same thing. ${CHECK}`,
+    'The requests of the failed run were not kept, so there is no way to check that the key ' +
+    `of ${request} still identifies the same operation. ${CHECK}`,
   'reused-response': (request, finding) =>
-    `The run has not sent ${request} with the key ${JSON.stringify(finding.otherKey)}. Its call has received the response to an equal ` +
-    `request with the key ${JSON.stringify(finding.key)}. If they are two things, the service has not acted on the second. ${CHECK} ` +
-    'Give the function the setting "idempotencyKeys": "own" if you choose its keys, or "drawn" if a package does.',
+    `The run did not send ${request} with the key ${JSON.stringify(finding.otherKey)}. Its ` +
+    'call received the response to an identical request with the key ' +
+    `${JSON.stringify(finding.key)}. If they are separate operations, the service did not ` +
+    `act on the second. ${CHECK} Give the function the setting "idempotencyKeys": "own" if ` +
+    'you choose its keys, or "drawn" if a package does.',
   open: (request, finding) =>
-    `An earlier attempt, try or run has sent ${request} ${withKey(finding)}, and this one has continued without making it again. ` +
-    `The service may have acted on something that the run has not committed. ${CHECK}`,
+    `An earlier attempt, try or run sent ${request} ${withKey(finding)}, and this attempt ` +
+    'continued without repeating it. The service may have acted on something that the run ' +
+    `has not committed. ${CHECK}`,
   uncommitted: (request, finding) =>
-    `The service has taken ${request} ${withKey(finding)}, but no call that has received its answer was committed. So the run has no record of it. ${CHECK}`,
+    `The service accepted ${request} ${withKey(finding)}, but none of the calls that ` +
+    `received its response committed, so the run has no record of it. ${CHECK}`,
   unanswered: (request, finding) =>
-    `The run has sent ${request} ${withKey(finding)}, ` +
-    `and has recorded no response, or only a server error such as 500. The service may have acted all the same. ${CHECK}`,
+    `The run sent ${request} ${withKey(finding)}, and recorded no response, or only a server ` +
+    `error such as 500. The service may have acted anyway. ${CHECK}`,
 };
 
 /** A mark with its line for the log. */
@@ -148,4 +157,5 @@ export function marksOfFindings(
 }
 
 export const withdrawalText = ({ length }: readonly string[]): string =>
-  `${length === 1 ? 'A request' : `${length} requests`} that this log has warned of ${length === 1 ? 'is' : 'are'} accounted for now.`;
+  `${length === 1 ? 'A request' : `${length} requests`} that this log warned about ` +
+  `${length === 1 ? 'is' : 'are'} accounted for now.`;

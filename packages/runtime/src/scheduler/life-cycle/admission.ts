@@ -35,8 +35,8 @@ export const overloaded = (
 
 const causeOfBacklog = (functionQueue: FunctionQueue, nowUs: number): string =>
   functionQueue.isHeldByStorage(nowUs / 1_000)
-    ? 'These calls come faster than their reads and writes can be served.'
-    : 'These calls come faster than the workers can run them.';
+    ? 'These calls arrive faster than their reads and writes can be served.'
+    : 'These calls arrive faster than the workers can run them.';
 
 /** Whether the scheduler has room for another invocation of a target that has `ofTarget` in progress. */
 const isWithinLimit = (inProgress: number, ofTarget: number): boolean =>

@@ -82,6 +82,6 @@ export function failureOfLastAttempt({ attempt, isolation }: Invocation, cause: 
   const detail = `${attempt.number} attempts did not complete; the last one stopped because: ${cause}`;
   if (crashes < ATTEMPTS_MAX || attempt.number < BLAMED_ATTEMPTS_MIN)
     return { type: 'unavailable', detail };
-  const blame = `Its worker crashed in each of the last ${crashes}, so the function is taken for the cause.`;
+  const blame = `Its worker crashed in each of the last ${crashes}, so the function is assumed to be the cause.`;
   return { type: 'function-failed', detail: `${detail} ${blame}` };
 }

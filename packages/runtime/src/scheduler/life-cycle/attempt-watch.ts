@@ -104,7 +104,8 @@ export class AttemptWatch {
     const waitsLong = answers.some(({ stalledUs = 0 }) => stalledUs >= LOCK_STALL_MS * 1_000);
     if (seen !== undefined || waitsLong) this.#options.onStalled(invocation);
     if (isStuck) {
-      const cause = 'Nothing of it ran any more, and no result had come: a message was lost.';
+      const cause =
+        'None of its calls was still running, and no result had arrived, so a message was lost.';
       this.#giveUp(invocation, cause);
     } else if (isLast) this.#afterLastProbe(invocation);
   }

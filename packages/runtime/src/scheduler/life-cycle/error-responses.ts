@@ -67,8 +67,8 @@ export function warnOfCommit(events: EventSink, invocation: Invocation, session:
   if (!found) return;
   const keep = found.range === '4xx' ? ' If they are meant to stay, set it to false.' : '';
   const text =
-    `${found.sentence}, and the run's writes are committed all the same. ` +
-    `To drop them, set ${found.field}: true in the "http" of the trigger.${keep}`;
+    `${found.sentence}, and the run's writes are committed anyway. To drop them, set ` +
+    `${found.field}: true in the "http" of the trigger.${keep}`;
   warn(events, invocation, found.node, text);
 }
 
@@ -82,7 +82,8 @@ export function warnOfDrop(events: EventSink, invocation: Invocation): void {
   const found = hasNoRecord && responseUnder('roll-back', invocation);
   if (!found) return;
   const text =
-    `${found.sentence}, so ${found.field} drops the run's writes. But the run has sent an unsafe request, ` +
-    'which stays sent. Refuse before the request, or keep its record with cloud.commit().';
+    `${found.sentence}, so ${found.field} drops the run's writes. But the run already sent ` +
+    'an unsafe request, which cannot be undone. Return the error before sending the request, ' +
+    'or keep the record of it with cloud.commit().';
   warn(events, invocation, found.node, text);
 }

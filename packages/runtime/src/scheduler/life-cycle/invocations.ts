@@ -134,7 +134,9 @@ const CANCELLED: Failure = { type: 'cancelled', detail: 'The invocation was canc
 
 const FAILED_AHEAD: Restart = {
   cause: 'interference',
-  reason: lostReason('It had failed before it had its locks, on values that may not be saved.'),
+  reason: lostReason(
+    'It failed before it held its locks, after reading values that may not be durable.',
+  ),
 };
 
 /** The id used to detect duplicates. Each resend of an accepted invocation counts as a new request. */
@@ -591,7 +593,7 @@ export class Invocations {
     const awaited = attempt.results.awaited();
     const lost = awaited.find((node) => !placement.schedule.has(node));
     if (lost !== undefined) {
-      const reason = lostReason(`What ${lost} had seen was lost with its worker.`);
+      const reason = lostReason(`The session state of ${lost} was lost with its worker.`);
       this.#restart(invocation, { cause: 'loss', reason });
     }
     if (awaited.length > 0) return;
@@ -672,7 +674,7 @@ export class Invocations {
   onResponseTaken(message: MessageOf<'scheduler.outbound-taken'>): void {
     const invocation = this.current(message);
     const reason = lostReason(
-      'Two of its calls make equal requests, and one had received the response to the other.',
+      "Two of its calls made identical requests, and one call received the other call's response.",
     );
     if (invocation !== undefined) this.#restart(invocation, { cause: 'interference', reason });
   }
@@ -738,7 +740,7 @@ export class Invocations {
     const hasAll = [...contention.lost.keys].every((lostKey) =>
       this.locks.holds(invocation.id, lostKey),
     );
-    const cause = `It began again before it sent ${before}: ${reason}.`;
+    const cause = `It restarted before it sent ${before}: ${reason}.`;
     this.#onLostValidation(invocation, cause, hasAll || keepsLocks(invocation.externalEffects));
   }
 

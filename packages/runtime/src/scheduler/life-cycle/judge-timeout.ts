@@ -23,17 +23,17 @@ const LOST_SHARE_MAX = 1 / 2;
 
 const IN_OUTAGE: Failure = {
   type: 'unavailable',
-  detail: "The run's time ran out while the engine or a machine could not be reached. Try again.",
+  detail: "The run's time ran out while the database or a machine could not be reached. Try again.",
 };
 
 const STALLED: Failure = {
   type: 'unavailable',
-  detail: "Most of the run's time went into waiting for storage or for an instance. Try again.",
+  detail: "Most of the run's time was spent waiting for storage or for an instance. Try again.",
 };
 
 const LOST: Failure = {
   type: 'unavailable',
-  detail: "Most of the run's time went into attempts that were lost. Try again.",
+  detail: "Most of the run's time was spent on attempts that were lost. Try again.",
 };
 
 type CallTimeOut = Pick<

@@ -39,8 +39,8 @@ export const reasonOfHeldEffect = (conflict: Conflict | undefined): string =>
   conflict === undefined ? 'its keys could not be locked immediately' : reasonOfConflict(conflict);
 
 export const causeOfDeadlock = (key: Key): string =>
-  `It waited for the lock of ${quoted(key)}, whose holder waited for one of its own locks. ` +
-  'Update keys in the same order, or call cloud.commit() between them.';
+  `It waited for the lock of ${quoted(key)}, whose holder was waiting for a lock that this ` +
+  'run held. Update keys in the same order, or call cloud.commit() between them.';
 
 export function refusedEvent(
   { id, attempt }: Invocation,
@@ -64,8 +64,9 @@ const gaveUp = (count: number, key: Key): Failure => ({
   type: 'serialization-failure',
   key,
   detail:
-    `The run lost ${count} validations, the last on ${quoted(key)}, and committed nothing. Try again. ` +
-    'Plain writes of a key wait for no lock, so let its other writers use cloud.update too.',
+    `The run failed validation ${count} times, most recently on ${quoted(key)}, and ` +
+    "committed nothing. Try again. Plain writes do not wait for locks, so make the key's " +
+    'other writers use cloud.update too.',
 });
 
 /** Returns a failure if the run has lost too many validations to restart. */
@@ -93,16 +94,20 @@ export const lateForLocks = ({ key }: LostValidations, timeoutMs: number): Failu
   type: 'serialization-failure',
   key,
   timedOutAfterMs: timeoutMs,
-  detail: `The run's time ran out while it took turns with others at ${quoted(key)}. It committed nothing. Try again.`,
+  detail:
+    `The run's time ran out while it competed with other runs for ${quoted(key)}. It ` +
+    'committed nothing. Try again.',
 });
 
 export const causeOfSideBySide = (key: Key): string =>
-  `Two of its calls used ${quoted(key)} side by side, so they now run one after another.`;
+  `Two of its calls used ${quoted(key)} concurrently, so they now run one after another.`;
 
 export const stillSideBySide = (key: Key): Failure => ({
   type: 'not-serializable',
   key,
-  detail: `Two calls of the run put ${quoted(key)} side by side, so one write would be lost. Await each in turn.`,
+  detail:
+    `Two calls of the run put ${quoted(key)} concurrently, so one write would be lost. Await ` +
+    'one call before starting the next.',
 });
 
 export const updatedAfterFlush = (key: Key): Failure => ({

@@ -133,7 +133,9 @@ export class Moves {
     );
     const reason = () =>
       lostReason(
-        `${definition.name} flushes writes or sends requests, which an interruption would repeat. Runs that share a function with its run restart, so that they are not interrupted later.`,
+        `${definition.name} flushes writes or sends requests, which would be repeated if it ` +
+          'were interrupted. Runs that share a function with its run are restarted now, so ' +
+          'that they are not interrupted later.',
       );
     if (newly.length > 0) this.#endSlices(newly, reason());
     return reason;
@@ -183,7 +185,7 @@ export class Moves {
       if (this.#fleet.freeWorkers().every((other) => hasBulkWork(other, nowUs))) return;
       const name = isSameSpace(invocation, culprit) ? culprit.plan.label : UNNAMED;
       this.#invocations.move(invocation, {
-        reason: lostReason(`${name} moves much data on ${worker}.`),
+        reason: lostReason(`${name} transfers a lot of data on ${worker}.`),
       });
     }
   }
@@ -298,7 +300,7 @@ export class Moves {
       this.#slicedOf(computing) !== undefined;
     if (this.#fleet.workers().some(isLater)) return false;
     this.#fleet.noteComputing(worker, undefined);
-    const cause = `${call.function} computes for long: it gets a worker of its own.`;
+    const cause = `${call.function} computes for a long time, so it gets a worker of its own.`;
     this.#cutOff(invocation, lostReason(cause));
     return true;
   }
@@ -312,7 +314,9 @@ export class Moves {
   /** Moves the attempt, along with other time-sliced attempts that are now expected to be cut off too. */
   #cutOff(culprit: Invocation, reason: RestartReason, request?: Move['request']): void {
     this.#invocations.move(culprit, { reason, isCutOff: true, request });
-    const unnamed = lostReason(`${UNNAMED} computes for long: it gets a worker of its own.`);
+    const unnamed = lostReason(
+      `${UNNAMED} computes for a long time, so it gets a worker of its own.`,
+    );
     for (const { invocation, placement } of this.#movable()) {
       if (placement.sliceMs === undefined || !this.#options.history.isLong(invocation)) continue;
       // A call that computes in short bursts may keep the worker that it has taken.

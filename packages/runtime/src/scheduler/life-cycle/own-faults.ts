@@ -38,7 +38,9 @@ export class OwnFaults {
     const count = (this.#counts.get(id) ?? 0) + 1;
     if (count >= UNEXPLAINED_MAX) {
       this.#counts.delete(id);
-      const blame = `The run has failed like this ${count} times without an outage, so it is taken for the cause.`;
+      const blame =
+        `The run has failed like this ${count} times without an outage, so the run itself is ` +
+        'assumed to be the cause.';
       return { ...failure, type: 'function-failed', detail: `${failure.detail} ${blame}` };
     }
     this.#counts.set(id, count);

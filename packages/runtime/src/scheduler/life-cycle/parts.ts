@@ -118,7 +118,7 @@ export interface Parts {
 
 const LOST_EARLY_READ: Restart = {
   cause: 'interference',
-  reason: lostReason('It had read a value that was not committed in the end.'),
+  reason: lostReason('It read a value that was never committed.'),
 };
 
 export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts {

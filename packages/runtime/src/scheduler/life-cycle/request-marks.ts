@@ -32,22 +32,24 @@ function abandonedText(invocation: Invocation, first: Abandoned, others: number)
   const request = `a ${first.method} of ${first.node}${others === 0 ? '' : ` and ${others} more`} to ${first.host}`;
   if (first.wasInterrupted === true)
     return (
-      `A fault has interrupted ${request}, and the run has continued without knowing its outcome. The service ` +
-      `may have acted twice. Send an idempotency key${first.hasAskedFirst === true ? '' : ', or first ask the service whether it has acted'}.`
+      `A fault interrupted ${request}, and the run continued without knowing its outcome. ` +
+      'The service may have acted twice. Send an idempotency ' +
+      `key${first.hasAskedFirst === true ? '' : ', or first ask the service whether it has acted'}.`
     );
   const key = conflictKeyOf(invocation);
   const cause =
     key === undefined
       ? (invocation.attempt.restart?.cause ?? 'The run was interrupted.')
-      : `The run began again after a conflict on ${quoted(key)}.`;
+      : `The run restarted after a conflict on ${quoted(key)}.`;
   const ofKey =
     key === undefined
       ? ''
       : `Read or update ${quoted(key)} before the first request, and let its other writers use cloud.update. `;
   return (
-    `An abandoned attempt has sent ${request}, which the last attempt did not make in the same way. ${cause} ` +
-    `The service may have acted on both attempts. ${ofKey}Keep the time and random values out of URL and body` +
-    (first.isKeyed === true ? '.' : ', and send an idempotency key.')
+    `An abandoned attempt sent ${request}, which the last attempt did not make in the same ` +
+    `way. ${cause} The service may have acted on both attempts. ${ofKey}Keep the time and ` +
+    'random values out of the URL and the ' +
+    `body${first.isKeyed === true ? '.' : ', and send an idempotency key.'}`
   );
 }
 

@@ -37,8 +37,9 @@ export function sequenceWarning(invocation: Invocation, key: Key): Warning {
   const { nodes } = invocation.plan.dag;
   const node = nodes.find(({ each }) => each !== undefined) ?? nodes[0];
   const text =
-    `Calls of this run wrote ${quoted(key)} side by side, so all its calls ran again, one after another. ` +
-    'Update the key once, in a node before or after them, or give each call its own key, or use cloud.merge.';
+    `Calls of this run wrote ${quoted(key)} concurrently, so all its calls ran again, one ` +
+    'after another. Update the key once, in a node before or after them, or give each call ' +
+    'its own key, or use cloud.merge.';
   return logLineOf(invocation, node?.id ?? '', text);
 }
 
@@ -66,16 +67,18 @@ export const heldLockWarning = (invocation: Invocation, node: string, key: Key):
   logLineOf(
     invocation,
     node,
-    `This stream has held the lock of ${quoted(key)} for over a second, so other updates of that key wait ` +
-      'for its end. Call cloud.commit() after the update to free the key.',
+    `This stream has held the lock of ${quoted(key)} for over a second, so other updates of ` +
+      'that key must wait until the stream ends. Call cloud.commit() after the update to ' +
+      'release the lock.',
   );
 
 export const shieldWarning = (invocation: Invocation, node: string): Warning =>
   logLineOf(
     invocation,
     node,
-    `A cancellation waits, since ${node} has a shield and has begun. It takes effect at the next ` +
+    `The cancellation is delayed, because ${node} has a shield and has already started. It ` +
+      'takes effect at the next ' +
       (cancelsAtFailure(invocation)
-        ? 'checkpoint, or when the run fails. A run that succeeds before that stays so.'
+        ? 'checkpoint, or when the run fails. If the run succeeds first, it stays succeeded.'
         : 'checkpoint. If the run ends before that, it keeps its outcome.'),
   );

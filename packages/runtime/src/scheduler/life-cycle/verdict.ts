@@ -51,7 +51,7 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
   const { results } = invocation.attempt;
   const [conflict] = conflicts;
   if (conflict !== undefined) {
-    const cause = `Two sinks read ${conflict} in versions that do not go together.`;
+    const cause = `Two sinks read ${conflict} in incompatible versions.`;
     return { type: 'restart', reason: reasonOf(merged, cause) };
   }
   const unfit = verdictOfUpdates(invocation, session);

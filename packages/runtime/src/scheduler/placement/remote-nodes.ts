@@ -95,8 +95,8 @@ export class RemoteNodes {
       .find((definition) => !hasAllLabels(labels, neededLabels(definition)));
     if (unfit === undefined) return undefined;
     const remedy = hasAllLabels(labels, unfit.needs ?? [])
-      ? 'Give the caller the needs of a label that only machines with Python have.'
-      : 'Give the caller the same needs.';
+      ? 'Add a label that only machines with Python have to the caller\'s "needs".'
+      : 'Give the caller the same "needs".';
     const needs = inWords(neededLabels(unfit));
     const detail = `${unfit.name} needs ${needs}, which the worker of its caller lacks. ${remedy}`;
     return { type: 'no-placement', detail, function: unfit.name };

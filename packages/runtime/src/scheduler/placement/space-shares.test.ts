@@ -151,6 +151,9 @@ test('[SPACE2] the cause of a cut-off stays in its space', () => {
     stage.emitted.filter((one) => one.kind === 'invocation.started' && one.attempt === 2),
   ).toMatchObject([
     { invocation: 'a', cause: 'secret is long' },
-    { invocation: 'b', cause: 'A function computes for long: it gets a worker of its own.' },
+    {
+      invocation: 'b',
+      cause: 'A function computes for a long time, so it gets a worker of its own.',
+    },
   ]);
 });

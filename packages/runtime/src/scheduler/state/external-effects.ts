@@ -127,8 +127,9 @@ export const brokenBy = ({ commit }: ExternalEffects, cause: string): Failure =>
   type: 'stream-broken',
   detail:
     commit === undefined
-      ? `${cause} The response had begun, so the run cannot begin again.`
-      : `${cause} The run had called cloud.commit(), so it cannot begin again. What it did before that call is committed.`,
+      ? `${cause} The response had begun, so the run cannot restart.`
+      : `${cause} The run had called cloud.commit(), so it cannot restart. What it did ` +
+        'before that call is committed.',
 });
 
 /** Whether the same request may succeed later. Such a failure gets no idempotency record. */
@@ -141,7 +142,7 @@ export const isTransient = (failure: Failure): boolean =>
  */
 export function failureAfter(externalEffects: ExternalEffects, failure: Failure): Failure {
   if (externalEffects.commit !== undefined && isTransient(failure))
-    return brokenBy(externalEffects, `It met the fault "${failure.type}".`);
+    return brokenBy(externalEffects, `It hit the fault "${failure.type}".`);
   const isFalse = externalEffects.hasEffects === true && failure.type === 'overloaded';
   return isFalse ? { ...failure, type: 'unavailable' } : failure;
 }

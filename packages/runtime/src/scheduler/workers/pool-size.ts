@@ -101,11 +101,15 @@ export const planPoolSize = (snapshot: PoolSnapshot, max: number): PoolPlan => {
     ? workers.findLast(({ isExtra, isIdle }) => isExtra && isIdle)?.id
     : undefined;
   const seen = describe(snapshot);
-  const added = { type: 'workers' as const, add, why: `${seen}; one stays free for short calls.` };
+  const added = {
+    type: 'workers' as const,
+    add,
+    why: `${seen}; one worker stays free for short calls.`,
+  };
   const released = {
     type: 'workers' as const,
     add: -1,
-    why: `${countText(keep, 'worker was', 'workers were')} enough lately, ${have} are there.`,
+    why: `${countText(keep, 'worker was', 'workers were')} enough recently, and there are ${have}.`,
   };
   const isUnmet = needed > have && add < needed - have;
   return {
@@ -114,7 +118,9 @@ export const planPoolSize = (snapshot: PoolSnapshot, max: number): PoolPlan => {
     release,
     event: {
       actions: [...(add > 0 ? [added] : []), ...(release === undefined ? [] : [released])],
-      unmet: isUnmet ? [`${seen}. ${needed} workers would do, WORKERS_MAX allows ${max}.`] : [],
+      unmet: isUnmet
+        ? [`${seen}. ${needed} workers are needed, but WORKERS_MAX allows ${max}.`]
+        : [],
       snapshot: {
         workers: have,
         computing: workers.filter(({ computingMs }) => computingMs > 0).length,

@@ -129,7 +129,9 @@ test('[POOL6] six long calls get six workers and leave one free, then the pool s
     unmet: [],
     snapshot: { workers: 2 },
   });
-  expect(plans[0]!.actions[0]!.why).toMatch(/calls? waits?; one stays free for short calls\.$/u);
+  expect(plans[0]!.actions[0]!.why).toMatch(
+    /calls? waits?; one worker stays free for short calls\.$/u,
+  );
   expect(
     plans.flatMap(({ actions }) => actions.map(({ add }) => add)).reduce((a, b) => a + b),
   ).toBe(0);

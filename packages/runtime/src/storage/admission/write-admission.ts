@@ -289,8 +289,9 @@ export class WriteAdmission {
   #checkBytes(key: Key, bytes: number): Failure | undefined {
     if (bytes <= this.#keyBytesMax) return undefined;
     const detail =
-      `The key ${JSON.stringify(key)} comes to ${Math.ceil(bytes / MEGABYTE)} MB; a key may hold ` +
-      `${this.#keyBytesMax / MEGABYTE} MB. Spread the value over several keys, or DELETE this one.`;
+      `The key ${JSON.stringify(key)} would be ${Math.ceil(bytes / MEGABYTE)} MB; a key may ` +
+      `hold ${this.#keyBytesMax / MEGABYTE} MB. Spread the value over several keys, or ` +
+      'DELETE this key.';
     return { type: 'value-too-large', key, detail };
   }
 
@@ -349,7 +350,7 @@ function unmetCondition(
 ): Failure | undefined {
   const subject = `The key ${JSON.stringify(key)}`;
   if (condition.ifAllSeen === true) {
-    const detail = `${subject} was merged into between its delete and the commit.`;
+    const detail = `${subject} received a merge between its delete and the commit.`;
     return deletesUnseen(incoming, atOwner) ? { type: 'key-deleted', key, detail } : undefined;
   }
   const { held, shown, promised } = atOwner;

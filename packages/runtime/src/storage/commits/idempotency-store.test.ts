@@ -118,7 +118,7 @@ test('[STO50] a request whose stored result was evicted does not run again, even
   expect(await stage.commit('k0', 1, { invocation: 'repeat' })).toMatchObject({
     invocation: 'for k0',
     results: new Map(),
-    failure: { type: 'answer-not-kept', detail: expect.stringContaining('has succeeded') },
+    failure: { type: 'answer-not-kept', detail: expect.stringContaining('and succeeded') },
   });
 });
 

@@ -101,7 +101,7 @@ export class OwnedReplicas {
   restore(key: Key, list: ReplicaList): void {
     const known = new ReplicatedKey(this.#owner, key, list);
     this.#keys.set(key, known);
-    known.recall('Its owner has started again.');
+    known.recall('Its owner restarted.');
     if (list.wanted?.writes !== undefined) this.#hotKeys.watch(key, list.wanted.writes);
   }
 

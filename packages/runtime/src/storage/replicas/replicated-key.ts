@@ -126,7 +126,7 @@ export class ReplicatedKey {
       else {
         const isOtherNumber = this.#count() !== this.tenure.nodes.length;
         const why = isOtherNumber
-          ? (this.wanted?.why ?? 'Its number is left to the policy.')
+          ? (this.wanted?.why ?? 'Its number of replicas is chosen automatically.')
           : this.#whyNoReplicas();
         if (why !== undefined) this.recall(why);
         else if (this.tenure.stage === 'active') this.#onSteady();

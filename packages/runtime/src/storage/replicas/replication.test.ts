@@ -218,7 +218,7 @@ test('[STO43] a hot key has replicas until its writes have been low for a minute
   await pass(1_000);
   expect(await replicas()).toHaveLength(1);
   expect(stage.take('scheduler.replicas-planned')).toMatchObject([
-    { add: 1, why: 'It takes 6 writes a second, and is hot above 5.' },
+    { add: 1, why: 'It receives 6 writes a second, and counts as hot above 5.' },
     { add: -1 },
   ]);
 });

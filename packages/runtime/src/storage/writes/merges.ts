@@ -36,7 +36,7 @@ import type { Prepares } from './prepares.ts';
 import { type Validation, withoutRanges } from './validation.ts';
 
 /** The failure of a commit whose predecessor was refused. Its waiting requesters get no reply. */
-const VOID: Failure = { type: 'unavailable', detail: 'A commit that it counts on was refused.' };
+const VOID: Failure = { type: 'unavailable', detail: 'A commit that it depends on was refused.' };
 
 interface MergesParts {
   readonly id: StorageId;

@@ -51,7 +51,8 @@ const CHOICES = new Map([
 
 const ONLY_INVOKE = serviceError(
   'UnknownOperationException',
-  "Of Lambda's operations, this server has only Invoke: POST /2015-03-31/functions/{name}/invocations.",
+  "This server supports only Lambda's Invoke operation: POST " +
+    '/2015-03-31/functions/{name}/invocations.',
 );
 
 const invalid = (message: string): LambdaResponse =>

@@ -7,8 +7,8 @@ export const composition: ExampleDefinition = {
   id: 'composition',
   title: 'Composition',
   summary:
-    'Increment, then square: f(g(x)). The result of one function travels straight to the next, ' +
-    'without a detour over the scheduler.',
+    'Increment, then square: f(g(x)). The result of one function travels straight to the ' +
+    'next, without a detour through the scheduler.',
   dag: 'composition',
   arguments: { increment: { x: 4 } },
   functionFiles: ['increment.js', 'square.js'],

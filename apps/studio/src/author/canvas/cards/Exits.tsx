@@ -121,7 +121,7 @@ function Pill({ card, exit: { outcome, hasLine, side } }: ExitProps) {
       tabIndex={-1}
       className={`nodrag nopan ${styles['pill'] ?? ''}`}
       title={
-        isOpen ? `${label} has no line. Drag one from here, or click if that is meant.` : label
+        isOpen ? `${label} has no line. Drag one from here, or click if that is intended.` : label
       }
       data-output={id}
       data-state={hasLine ? 'connected' : isOpen ? 'open' : 'loose'}

@@ -90,7 +90,7 @@ function QuickAddList({ adding }: { readonly adding: Adding }) {
         <p className={styles['empty']}>
           {text === ''
             ? 'There is no other published DAG yet.'
-            : 'No published DAG has this in its name.'}
+            : 'No published DAG matches this name.'}
         </p>
       )}
       <div id="quick-add-list" role="listbox" aria-label="Choices" className={styles['list']}>

@@ -81,7 +81,7 @@ async function takeFunction(
   if (!current.ok) return current.problem.detail;
   const code = { source: body.source, language: body.language ?? 'javascript' };
   if (sameCode(code, current.value)) return undefined;
-  if (drafts.has(name)) return 'You have a draft of it. Publish or discard that first.';
+  if (drafts.has(name)) return 'You have a draft of it. Publish or discard the draft first.';
   // A draft without a base counts as a conflict, so saving shows both versions.
   setDraft(backend, name, code);
   return undefined;

@@ -67,10 +67,11 @@ function jsonOf(data: string, note: Note): Template {
   for (const number of before.filter((one) => /^[\d-]/u.test(one) && !kept.has(one)))
     note(
       kept.has(`"${number}"`) && !parsed.ok
-        ? `${number} is sent as a text, in quotes: as a number it would lose digits.`
+        ? `${number} is sent as text, in quotes: as a number it would lose digits.`
         : `${number} is sent as ${JSON.stringify(Number(number))}.`,
     );
-  if (before.length > after.length) note('The JSON has a name twice. Only its last value is sent.');
+  if (before.length > after.length)
+    note('The JSON has a duplicate name. Only its last value is sent.');
   if (sent !== data) note('The JSON is rewritten, without spaces between its values.', 'usual');
   return withSecrets(templateOf(value));
 }
@@ -82,7 +83,7 @@ export function bodyOfData(data: string, named: string | undefined, note: Note):
   if (isJson) return { template: jsonOf(data, note), type: named };
   const parsed = parseJsonText(data);
   if (named === undefined && /^\s*[[{]/u.test(data) && (parsed.ok || parsed.cause === 'number')) {
-    note('The body is sent with the Content-Type of JSON. curl would call it a form.');
+    note('The body is sent with a JSON Content-Type. curl would send it as a form.');
     return { template: jsonOf(data, note), type: 'application/json' };
   }
   const rows = Object.fromEntries(new URLSearchParams(data));
@@ -108,7 +109,7 @@ export function bodyOfForm(options: readonly Option[], note: Note): Body | undef
     const [, name, written = ''] = /^([^=]+)=(.*)$/su.exec(value) ?? [];
     if (name === undefined) throw new Refusal('Each -F needs a name, a = and a value.');
     const text = option === 'form' ? textOfField(written, note) : written;
-    if (/(?<!\r)\n/u.test(text)) note(`The line ends of ${name} are sent as CR LF.`);
+    if (/(?<!\r)\n/u.test(text)) note(`The newlines in ${name} are sent as CR LF.`);
     fields.set(name, [...(fields.get(name) ?? []), text]);
   }
   if (fields.size === 0) return undefined;

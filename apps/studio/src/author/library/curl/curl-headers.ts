@@ -83,7 +83,7 @@ export function rowsOfHeaders(headers: HeaderTexts, note: Note): Member[] {
     const literal = value.replaceAll(VARIABLE, '').replaceAll(COMPUTED, '');
     if (/[^\t -~\u00A0-\u00FF]/u.test(literal) && !/^basic /iu.test(value))
       throw new Refusal(
-        `The header ${name} has a line end or a sign outside Latin-1, which it cannot carry.`,
+        `The header ${name} has a newline or a character outside Latin-1, which it cannot carry.`,
       );
     if (/[\u00A0-\u00FF]/u.test(literal))
       note(`${name} is sent in Latin-1. curl would send UTF-8.`);

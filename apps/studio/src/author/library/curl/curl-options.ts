@@ -68,7 +68,7 @@ export function optionsOf(all: readonly string[]): Option[] {
     } else if (WITHOUT_VALUE.has(name) || LEFT_OUT.has(name)) {
       options.push([name, '']);
       if (rest !== '') words.unshift(`-${rest}`);
-    } else throw new Refusal(`This block has nothing like curl’s option ${written}.`);
+    } else throw new Refusal(`This block has no equivalent of curl’s option ${written}.`);
   }
   return options;
 }

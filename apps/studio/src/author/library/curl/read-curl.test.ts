@@ -58,7 +58,7 @@ test.each([
   ['curl a.example?a=1&b=2', /at the &/u],
   ['curl a.example\n  -d a=1', /does not end in/u],
   ['curl a.example ;\ncurl b.example', /first command/u],
-  ['curl a.example -d "to=$EMAIL"', /EMAIL is taken for a secret/u],
+  ['curl a.example -d "to=$EMAIL"', /EMAIL is treated as a secret/u],
 ])('%s has its note', (command, note) => {
   expect(taken(command).notes.join('\n')).toMatch(note);
 });

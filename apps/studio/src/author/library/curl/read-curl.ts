@@ -28,7 +28,7 @@ export interface CurlRequest {
 function unglobbed(url: string, note: Note): string {
   if (/(?<!\\)(?:\{[^{}"]*,[^{}"]*\}|\[\w+-\w+(?::\d+)?\])/u.test(url))
     throw new Refusal(
-      'curl would make several URLs of its {…,…} or […-…]. Add -g to send it as it is.',
+      'curl would expand its {…,…} or […-…] into several URLs. Add -g to send it as it is.',
     );
   if (/(?<!\\)\{/u.test(url)) note('The braces stay in the URL. curl would drop them.');
   return url.replaceAll(/\\([[\]{}])/gu, '$1');
@@ -46,7 +46,7 @@ function addressOf(options: readonly Option[], query: readonly string[], note: N
     throw new Refusal('A variable is a part of the host. Put the host in its place.');
   const origin = urlOf(scheme + host);
   if (scheme === '' && origin.startsWith('https'))
-    note('The URL begins with https. curl would take http.');
+    note('The URL begins with https. curl would use http.');
   const target = query.reduce(
     (before, one) => before + (before.includes('?') ? '&' : '?') + one,
     path,
@@ -58,7 +58,8 @@ function addressOf(options: readonly Option[], query: readonly string[], note: N
   const sent = parsed.pathname + parsed.search;
   if (sent !== plain && sent !== `/${plain}`)
     note(
-      'The URL is sent as a browser would: with some signs percent-encoded, and without . and .. in its path.',
+      'The URL is sent as a browser would: with some characters percent-encoded, and without ' +
+        '. and .. in its path.',
     );
   return { url: origin + target, user: user?.replaceAll(/(?:%[\da-f]{2})+/giu, decoded) };
 }
@@ -130,10 +131,13 @@ function read(command: string, note: Note): Omit<CurlRequest, 'notes' | 'usual'>
   const request = { method, url: partsOfWord(url), headers, body: template };
   const all = JSON.stringify(request);
   if (all.includes(COMPUTED) || all.includes(VARIABLE) || written.includes(VARIABLE))
-    throw new Refusal('It has a text that only the shell can compute. Put the value in its place.');
+    throw new Refusal(
+      'It contains text that only the shell can compute. Put the value in its place.',
+    );
   for (const [, name] of all.matchAll(/\{"secret":"(\w+)"\}/gu))
     note(
-      `The variable ${name} is taken for a secret. If it is not a secret, put its value or a field in its place.`,
+      `The variable ${name} is treated as a secret. If it is not a secret, put its value or ` +
+        'a field in its place.',
     );
   const timeoutMs = timeoutOf(options, note);
   noteHabits(options, headers, note);

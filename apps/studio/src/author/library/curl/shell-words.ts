@@ -53,7 +53,7 @@ const SPACE = () => 'space' as const;
 const AS_IT_IS = ([piece]: RegExpExecArray) => ({ piece });
 
 function endOfCommand({ input, index }: RegExpExecArray, note: Note): 'end' {
-  if (/\bcurl\b/u.test(input.slice(index))) note('Only the first command is taken.');
+  if (/\bcurl\b/u.test(input.slice(index))) note('Only the first command is used.');
   return 'end';
 }
 
@@ -62,9 +62,7 @@ const endings = (note: Note): Rules => [
   [
     /\s*\n\s*(?=-)/uy,
     () => {
-      note(
-        'A line does not end in the sign that continues it. The next line is taken all the same.',
-      );
+      note('A line does not end in a continuation character. The next line is included anyway.');
       return 'space';
     },
   ],
@@ -79,7 +77,9 @@ const endings = (note: Note): Rules => [
   [
     /&/uy,
     () => {
-      note('A shell would end the command at the & outside quotes. All of it is taken.');
+      note(
+        'A shell would end the command at the & outside quotes. The whole command is used here.',
+      );
       return { piece: '&' };
     },
   ],
@@ -110,7 +110,8 @@ function textOfBytes(escapes: string, note: Note): string {
   } catch {
     const text = String.fromCharCode(...bytes);
     note(
-      `${escapes} is read as ${text}, as a browser means it. bash would make bytes of it that are not UTF-8.`,
+      `${escapes} is read as ${text}, as the browser intended. bash would turn it into bytes ` +
+        'that are not UTF-8.',
     );
     return text;
   }
@@ -161,7 +162,7 @@ const bash = (note: Note): Rules => [
   [new RegExp(EXPANSION, 'uy'), ([, braced, bare]) => ({ piece: expanded(braced ?? bare) })],
   [
     /\{[^\s{}]*,[^\s{}]*\}/uy,
-    refuse('The shell would make several words of {…,…}. Put it in single quotes.'),
+    refuse('The shell would expand {…,…} into several words. Put it in single quotes.'),
   ],
   [/[^'"`]/suy, AS_IT_IS],
 ];

@@ -71,7 +71,7 @@ function FromARun({ dag }: { readonly dag: string }) {
     const run = await getInvocation(backend, invocation);
     const given = run.ok ? keptArguments(run.value) : undefined;
     if (given !== undefined) addExample(dag, typedTexts(argumentsByNode(given)));
-    else showNote(run.ok ? 'The history has not kept the input of that run.' : run.problem.detail);
+    else showNote(run.ok ? 'The history did not keep the input of that run.' : run.problem.detail);
   }
   if (runs === undefined || runs.length === 0) return null;
   const items = runs.map((run) => ({

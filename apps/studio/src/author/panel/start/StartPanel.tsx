@@ -157,7 +157,7 @@ function Callers({ form, saved, change }: FieldsProps) {
         (saved ? (
           <KeyChips trigger={saved.name} />
         ) : (
-          <Hint>Make its keys here, once it is published.</Hint>
+          <Hint>Create its API keys here, once it is published.</Hint>
         ))}
     </Section>
   );
@@ -209,7 +209,7 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
       {tabs}
       {state === 'deleted' ? (
         <PanelNotice asks actions={restore}>
-          <b>{name}</b> goes when you publish.
+          <b>{name}</b> is removed when you publish.
         </PanelNotice>
       ) : (
         <div className={styles['trigger']} onBlur={endTyping}>
@@ -232,8 +232,8 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
                 </Button>
               }
             >
-              <b>This trigger brings no request,</b> so it could start no run. The start has the
-              fields of one.
+              <b>This trigger has no request,</b> so it cannot start a run: the start needs the
+              fields of a request.
             </PanelNotice>
           )}
           {form.kind !== 'http' &&

@@ -57,7 +57,7 @@ function allErrorsOf(form: TriggerForm, hasBlocks: boolean): FormErrors {
     ...errorsOf(form),
     ...(kind === 'http' && !path.trim().startsWith('/') && { path: 'A path begins with /.' }),
     ...(kind === 'http' &&
-      typeof port === 'string' && { path: `The blocks use the name ${port}. Take {${port}Id}.` }),
+      typeof port === 'string' && { path: `The blocks use the name ${port}. Use {${port}Id}.` }),
     ...(isZoned && !isZone(timezone.trim()) && { timezone: 'Type a zone such as Europe/Rome.' }),
   };
 }

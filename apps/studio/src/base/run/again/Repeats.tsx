@@ -27,9 +27,9 @@ export function Repeats({ run: { invocation, isDryRun }, nodes }: RepeatsProps) 
     );
   if (value === undefined) {
     return problem === undefined ? (
-      <p role="status">Looking up what it has written and sent…</p>
+      <p role="status">Looking up what it wrote and sent…</p>
     ) : (
-      <Notice tone="warning">It is unknown what it would repeat. {problem.detail}</Notice>
+      <Notice tone="warning">It is not known what it would repeat. {problem.detail}</Notice>
     );
   }
   const runsAgain = ({ node = '' }: { readonly node?: string | undefined }): boolean =>
@@ -62,7 +62,7 @@ export function Repeats({ run: { invocation, isDryRun }, nodes }: RepeatsProps) 
       {isCut && <p>The run has more writes or requests than are named here.</p>}
       {unknown !== undefined && (
         <p>
-          <strong>It is unknown what else it would repeat.</strong> {unknown}
+          <strong>It is not known what else it would repeat.</strong> {unknown}
         </p>
       )}
     </Notice>

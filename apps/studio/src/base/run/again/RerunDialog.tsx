@@ -43,8 +43,8 @@ export function RerunDialog({ run, from: first, onClose }: RerunDialogProps) {
       />
       <p>
         A new run of <strong>{run.dag}</strong> with the input of <strong>{runTitleOf(run)}</strong>
-        , {codeWords(run)}, calls <strong>{from}</strong> and the nodes behind it. The others keep
-        their results of then, and write nothing.
+        , {codeWords(run)}, calls <strong>{from}</strong> and the nodes after it. The other nodes
+        keep their earlier results, and write nothing.
         {run.status === 'failed' && ' Only Retry repeats the writes that the failure dropped.'}
       </p>
       <label className={styles['choice']}>
@@ -53,8 +53,8 @@ export function RerunDialog({ run, from: first, onClose }: RerunDialogProps) {
       </label>
       {dryRun ? (
         <p data-testid="repeats">
-          Nothing is sent that could act. Such a request gets its mock or the response that this run
-          got, or else stops the dry run.
+          No request that could have an effect is sent. Such a request gets its mock or the response
+          that this run got, or else stops the dry run.
         </p>
       ) : (
         <Repeats run={run} nodes={dag && withAllBehind([from], dag)} />

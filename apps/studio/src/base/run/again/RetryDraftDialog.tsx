@@ -22,7 +22,7 @@ export function RetryDraftDialog({ run, onClose }: RetryDraftDialogProps) {
     getEffects(backend, run.invocation),
   );
   if ((value ?? problem) === undefined) return null;
-  const warning = value ? repeatWarning(value) : 'It is unknown what this run has sent.';
+  const warning = value ? repeatWarning(value) : 'It is not known what this run sent.';
   return (
     <ActionDialog title="Retry with your draft?" action="Retry" perform={start} onClose={onClose}>
       <strong>{runTitleOf(run)}</strong>

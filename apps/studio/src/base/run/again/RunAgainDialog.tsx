@@ -107,7 +107,7 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
           </>
         )}
         {run !== undefined && given === undefined && (
-          <Notice tone="warning">The history has not kept the inputs of this run.</Notice>
+          <Notice tone="warning">The history did not keep the inputs of this run.</Notice>
         )}
         {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
         {failure !== undefined && <Notice tone="danger">{failure}</Notice>}

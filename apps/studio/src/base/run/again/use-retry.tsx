@@ -18,7 +18,10 @@ export function useRetry(run: InvocationStatus) {
   const renamed = answered.length === 0 ? undefined : Object.fromEntries(answered);
   function onGone(node: NodeId): string {
     answer(node, '');
-    return `The node ${node} has committed or sent a request, and is gone. A new node would make its call again. Say where it went, and retry.`;
+    return (
+      `The node ${node} committed or sent a request, but no longer exists. A new node would ` +
+      'make its call again. Enter its new id, and retry.'
+    );
   }
   const options = { dryRun: run.isDryRun === true, renamed, onGone };
   return {

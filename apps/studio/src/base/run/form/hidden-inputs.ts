@@ -19,6 +19,7 @@ export const hasHiddenPart = (json: string): boolean => json.includes(NOT_KEPT) 
 export function maskWarning(text: string): string | undefined {
   const [mask] = MASK.exec(text) ?? [];
   return (
-    mask && `The history has hidden a part. ${mask} is sent as it stands, unless you replace it.`
+    mask &&
+    `The history masked part of this input. ${mask} is sent as it is, unless you replace it.`
   );
 }

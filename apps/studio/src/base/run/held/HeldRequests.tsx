@@ -89,7 +89,8 @@ function RequestCard(props: HeldRequestsProps & { readonly request: TriedRequest
             <p>
               {isMissed &&
                 notSent === 'held' &&
-                'Nothing was sent, because the request has changed since the last try. Send it now sends it as it will be then. '}
+                'Nothing was sent, because the request has changed since the last try. If ' +
+                  'you press Send it now, the current version of the request is sent. '}
               {sendingText(request, isOfRun)}
             </p>
           )}

@@ -41,7 +41,7 @@ export function MockDialog({ method, before, onKept, onClose, ...request }: Mock
       <Field
         label={`For every ${method} to`}
         isMono
-        hint="A * at the end stands for any rest. Only dry runs in this browser get the mock."
+        hint="A * at the end matches any ending. Only dry runs in this browser get the mock."
         value={url}
         onChange={setUrl}
       />

@@ -34,7 +34,7 @@ export function dispositionText({ notSent, status, error }: TriedRequest): strin
 export function sendingText({ idempotencyKey, notSent }: TriedRequest, isOfRun: boolean): string {
   if (idempotencyKey === '')
     return notSent === 'recorded'
-      ? 'It has gone out before, and has no idempotency key. If you send it, the service may act again.'
+      ? 'It was sent before, and has no idempotency key. If you send it, the service may act again.'
       : 'It has no idempotency key, so the service acts each time that it is sent.';
   return isOfRun
     ? 'Send it acts for real, with the cloud.invocation.key of the run whose input this is. That run’s page counts it.'

@@ -18,7 +18,7 @@ const keyMarks = [
 const anomalyHints = {
   'lost-update': (keys: string) => `Its put of ${keys} missed another write.`,
   'write-skew': (keys: string) =>
-    `It missed a write of ${keys} by a run that missed one of its own.`,
+    `It missed a write of ${keys} by another run, which also missed one of this run’s writes.`,
 };
 
 export function RunMarks({ run }: { readonly run: InvocationStatus }) {
@@ -79,7 +79,11 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
       {marks?.incomplete === true && status !== 'running' && status !== 'suspended' && (
         <span
           className={styles['unknown']}
-          title="Its trace is off, incomplete or still on its way, so it may have lost updates, write skew, unaccounted requests, stale reads or siblings that are not marked."
+          title={
+            'Its trace is off, incomplete or still being written, so it may have lost ' +
+            'updates, write skew, unaccounted requests, stale reads or siblings that are not ' +
+            'marked.'
+          }
         >
           unknown
         </span>

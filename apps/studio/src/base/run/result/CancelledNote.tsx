@@ -10,7 +10,7 @@ export function CancelledNote({ invocation }: { readonly invocation: InvocationI
   );
   return ended.map(({ seq, id }) => (
     <p key={seq} role="status">
-      A function did not stop, so its worker {id} was ended. Any other runs there start again.
+      A function did not stop, so its worker {id} was stopped. Any other runs there start again.
     </p>
   ));
 }

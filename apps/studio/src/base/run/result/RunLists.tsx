@@ -51,7 +51,7 @@ export function RunLog() {
     <List
       label="Log of this run"
       items={records.filter((record) => record.kind === 'log')}
-      none="The run has logged nothing."
+      none="The run logged nothing."
       rowOf={logRow}
     />
   );
@@ -102,7 +102,7 @@ export function RunKeys() {
     <List
       label="Keys of this run"
       items={[...Map.groupBy(accesses, ({ access }) => access.key)]}
-      none="The run has used no key."
+      none="The run used no keys."
       rowOf={keyRow}
     />
   );

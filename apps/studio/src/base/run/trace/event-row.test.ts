@@ -109,5 +109,8 @@ test('a trigger describes its payload', () => {
 test('omitted events are reported as counts', () => {
   expect(
     eventRowOf({ kind: 'events.omitted', ...of, reads: 390_000, writes: 1, messages: 0 }),
-  ).toEqual({ node: 'a', sentence: 'Counted, but not told one by one: 390,000 reads and 1 write' });
+  ).toEqual({
+    node: 'a',
+    sentence: 'Counted, but not listed individually: 390,000 reads and 1 write',
+  });
 });

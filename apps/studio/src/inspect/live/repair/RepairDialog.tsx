@@ -32,9 +32,8 @@ interface RepairDialogProps {
 
 const NOTES: Readonly<Partial<Record<Repair['kind'], string>>> = {
   serializable:
-    'The draft is now Serializable: of two such runs, one starts again. Try Run two at once.',
-  update:
-    'The draft now uses cloud.update: of two such runs, one starts again. Try Run two at once.',
+    'The draft is now Serializable: of two such runs, one restarts. Try Run two at once.',
+  update: 'The draft now uses cloud.update: of two such runs, one restarts. Try Run two at once.',
 };
 
 const COUNT_NOTE =

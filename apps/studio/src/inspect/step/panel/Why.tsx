@@ -62,8 +62,8 @@ export function Why({ scene, moves }: WhyProps) {
       {head.isDropped && (
         <Section title="Why it is dropped">
           <p className={styles['why']}>
-            Its call fails, or one that contains it. A failed call leaves nothing, so nobody else
-            ever sees this write.
+            Its call fails, or a call that contains it fails. A failed call leaves nothing, so
+            nobody else ever sees this write.
           </p>
         </Section>
       )}
@@ -267,9 +267,8 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
         return (
           <Section title="Why the commit is refused">
             <p className={styles['why']}>
-              The run has queried or listed a range, or written into one, and another run has come
-              between at <code>{key}</code>. That would be a phantom. Nothing of this attempt is
-              committed.
+              The run queried, listed or wrote into a range, and another run interfered at{' '}
+              <code>{key}</code>. That would be a phantom. Nothing of this attempt is committed.
             </p>
           </Section>
         );

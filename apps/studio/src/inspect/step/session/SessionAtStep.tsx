@@ -69,7 +69,7 @@ interface OriginProps {
 function Origin({ read, session: { binding, past, level }, isRetry, onGo }: OriginProps) {
   const sources = binding.flatMap((entry) => sourceOf(past, entry) ?? []);
   const rest = isRetry
-    ? 'The last attempt was refused, and this one must not read as old a version.'
+    ? 'The last attempt was refused, and this attempt must read a newer version.'
     : 'It came with the session, and no read in this trace brought it. A session token, a checkpoint or a write of the run can do that. Older traces do not tell.';
   return (
     <NeedOrigin>
@@ -84,7 +84,7 @@ function Origin({ read, session: { binding, past, level }, isRetry, onGo }: Orig
       ))}
       {sources.length > 0 &&
         (levelTraits[level].repeatsReads && sources.every(({ key }) => key === read.key)
-          ? 'From then on, the run must get that very version.'
+          ? 'From then on, the run must get exactly that version.'
           : 'From then on, every copy that the run reads must cover that version.')}
     </NeedOrigin>
   );

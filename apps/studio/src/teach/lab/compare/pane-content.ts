@@ -37,8 +37,8 @@ function conflictSentence([winner, ...others]: readonly ValueCard[]): string | u
   if (winner === undefined || others.length === 0) return undefined;
   if (others[0]?.isReplaced !== true) {
     return others.length === 1
-      ? 'Neither value knows the other, so both are kept until somebody joins them.'
-      : 'None of these values knows another, so all are kept until somebody joins them.';
+      ? 'Neither write saw the other, so both are kept until somebody joins them.'
+      : 'None of these writes saw another, so all are kept until somebody joins them.';
   }
   const leadMs = wallMsOf(timestampOf(winner)) - wallMsOf(Math.max(...others.map(timestampOf)));
   const later = leadMs > 0 ? `${leadMs} ms later` : 'later';

@@ -43,7 +43,7 @@ export function crowdStory({ level, summary }: Side): Sentence {
   const { clash, restarted, endings } = summary;
   if (clash !== undefined) {
     const ending = levelTraits[level].isCausal
-      ? 'None had seen the others’ writes, so these stand side by side.'
+      ? 'None had seen the others’ writes, so all of them are kept.'
       : 'The last write replaces the others.';
     const state = { key: `${clash.key} = ${valueText(clash.value)}` };
     return [`${clash.runs} runs read `, state, `, and each put it. ${ending}`];

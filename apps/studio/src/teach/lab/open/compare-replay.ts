@@ -64,8 +64,8 @@ function readDifference(
   );
   if (isStandIn)
     return `the server no longer has the value of ${key} that ${node} read. Today’s value stands in.`;
-  if (!isSameVersion(version, now.version)) return `${node} read another version of ${key}.`;
-  return isSame ? undefined : `${node} read another value of ${key}.`;
+  if (!isSameVersion(version, now.version)) return `${node} read a different version of ${key}.`;
+  return isSame ? undefined : `${node} read a different value of ${key}.`;
 }
 
 function endDifference(
@@ -78,7 +78,7 @@ function endDifference(
       : `${now.node} failed: ${now.error.message}`;
   return (then.result ?? now.result) === now.result
     ? undefined
-    : `${now.node} returned another result. ${CHANCE}`;
+    : `${now.node} returned a different result. ${CHANCE}`;
 }
 
 function differenceOf(then: EventRecord, now: EventRecord, unknown: Unknown): string | undefined {
@@ -91,15 +91,16 @@ function differenceOf(then: EventRecord, now: EventRecord, unknown: Unknown): st
   if (then.kind === 'cache.write' && now.kind === then.kind && then.operation === 'put')
     return isSameValue(then, now)
       ? undefined
-      : `${now.node} wrote another value to ${now.key}. ${CHANCE}`;
+      : `${now.node} wrote a different value to ${now.key}. ${CHANCE}`;
   if (then.kind === 'keys.listed' && now.kind === then.kind)
     return then.count === now.count && then.keys.every((key, at) => key === now.keys[at])
       ? undefined
-      : `${now.node} listed other keys. The history does not keep all keys of that time.`;
+      : `${now.node} listed different keys. The history does not keep all keys of that time.`;
   if (then.kind === 'keys.queried' && now.kind === then.kind)
     return then.count === now.count && then.keys.every((key, at) => key === now.keys[at])
       ? undefined
-      : `${now.node} ${now.isCount === true ? 'counted' : 'found'} other keys. The history does not keep all keys of that time.`;
+      : `${now.node} ${now.isCount === true ? 'counted' : 'found'} different keys. The ` +
+          'history does not keep all keys of that time.';
   if (then.kind === 'fetch.finished' && now.kind === then.kind && then.status !== now.status)
     return `the server no longer has the response that ${now.node} got to ${then.method} ${then.url}.`;
   if (then.kind === 'invocation.finished' && now.kind === then.kind && then.status !== now.status)

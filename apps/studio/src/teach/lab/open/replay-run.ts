@@ -73,7 +73,7 @@ function whyIncomplete({ missing, events }: InvocationTrace): string | undefined
   if (events.some(({ kind }) => kind === 'events.omitted'))
     return 'Some of its reads and writes were only counted.';
   if (events.some(({ kind }) => kind === 'invocation.suspended'))
-    return 'It has waited, and a replay cannot follow a run past a checkpoint.';
+    return 'It was suspended at a wait, and a replay cannot follow a run past a checkpoint.';
   return missing ?? (events.length === 0 ? 'It has not begun yet.' : undefined);
 }
 

@@ -23,7 +23,7 @@ export function replayText(report: ReplayReport): string {
       ? ''
       : `This is attempt ${omittedAttempts + 1} alone: the Lab could not repeat why the run restarted. `;
   if (divergence !== undefined)
-    return `${scope}Step ${divergence.step} went another way than in the recording: ${divergence.reason}`;
+    return `${scope}Step ${divergence.step} differed from the recording: ${divergence.reason}`;
   const proof =
     reads === 0
       ? 'It read no key.'

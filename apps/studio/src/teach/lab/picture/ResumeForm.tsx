@@ -46,7 +46,7 @@ export function ResumeForm({ run, wait, lines, resumes }: ResumeFormProps) {
           label={`Value for ${name}`}
           isLabelHidden
           isMono
-          hint="JSON or text. Empty, it times out. A search resumes with it too."
+          hint="JSON or text. If empty, the wait times out. A search resumes with it too."
           value={text}
           error={error}
           onChange={setText}

@@ -206,6 +206,6 @@ test('what the rules cannot see is named beside the verdict', async () => {
   );
   await api.putDag('visit', { nodes: [{ id: 'count', function: 'countVisit' }], edges: [] });
   const report = await reportOf('visit');
-  expect(racesHeadline(report)).toBe('No race found, but not all was judged.');
+  expect(racesHeadline(report)).toBe('No race found, but not everything was judged.');
   expect(blindSpotsText(blindSpotsOf(report))).toContain('Not judged: the messages of cloud.send');
 });

@@ -54,7 +54,8 @@ export function CachesPart({ experiment: { caches, workers }, onChange }: PartPr
       <p>
         {isFixed
           ? 'A copy with a value of its own is stale, and its update is in flight.'
-          : 'A search tries warm and empty caches. Play starts with empty ones, or with those of a find.'}
+          : 'A search tries warm and empty caches. Play starts with empty ones, or with the ' +
+            'caches of an order that the search found.'}
       </p>
       {(isFixed ? workers : []).map((worker) => (
         <section key={worker} aria-label={`Cache of ${worker}`}>

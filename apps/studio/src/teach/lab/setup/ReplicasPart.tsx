@@ -35,7 +35,11 @@ export function ReplicasPart({ experiment, onChange }: PartProps) {
         label="Find or add a key"
         isLabelHidden
         placeholder="Find or add a key"
-        hint="On how many storage nodes a key is, once it has a value. Each takes the writes of its own workers, and their gossip waits for your step. Missing nodes are added."
+        hint={
+          'The number of storage nodes that hold a key, once it has a value. Each node ' +
+          'accepts the writes of its own workers, and their gossip waits for your step. ' +
+          'Missing nodes are added.'
+        }
         value={filter}
         onChange={setFilter}
       />

@@ -11,7 +11,7 @@ import styles from './Task.module.css';
 
 const NOTATION = [
   '`ann.look@A get key`: the run `ann` calls `look` on worker A, which reads `key`.',
-  '`all key` reads all siblings: the values that stand side by side.',
+  '`all key` reads all siblings: the concurrent values.',
   '`put key=1` writes; so do `put key=key+1` and `put key=1 if other=2`.',
   '`count key 1` adds to a counter. `flush` saves the writes so far.',
   '`ben after ann` waits for a run. `ben continues ann` also takes its session.',

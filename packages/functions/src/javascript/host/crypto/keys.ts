@@ -29,10 +29,10 @@ export const bufferOf = ({ buffer, byteOffset, byteLength }: Uint8Array): Buffer
 
 function checkKind(type: string | undefined, modulusLength = 0): void {
   if (!PAIR_TYPES.has(type ?? ''))
-    throw new TypeError(`The types of keys are ${[...PAIR_TYPES].join(', ')}; this is ${type}.`);
+    throw new TypeError(`The types of keys are ${[...PAIR_TYPES].join(', ')}; got ${type}.`);
   if (modulusLength > MODULUS_BITS_MAX)
     throw new RangeError(
-      `An RSA key may have ${MODULUS_BITS_MAX} bits; this has ${modulusLength}.`,
+      `An RSA key may have at most ${MODULUS_BITS_MAX} bits; this key has ${modulusLength}.`,
     );
 }
 
@@ -76,7 +76,7 @@ export function generatePair(
   checkKind(type, modulusLength);
   // No key has another exponent, and the search for one need not end.
   if (publicExponent < 3 || publicExponent % 2 === 0)
-    throw new RangeError('The public exponent is an odd number from 3, usually 65537.');
+    throw new RangeError('The public exponent must be an odd number from 3, usually 65537.');
   const expectedMs = RSA_2048_MS * (modulusLength / 2_048) ** 4;
   needTime(allowance, `Finding an RSA key of ${modulusLength} bits`, expectedMs);
   const asObjects = { ...options, publicKeyEncoding: undefined, privateKeyEncoding: undefined };

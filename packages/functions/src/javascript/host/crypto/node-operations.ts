@@ -29,7 +29,7 @@ const described = (key: KeyObject) => ({
 type KeyInput = crypto.PrivateKeyInput & crypto.PublicKeyInput;
 
 function readKey(allowance: Allowance, type: 'public' | 'private', input: KeyInput) {
-  if (input.key.length > KEY_LENGTH_MAX) throw new RangeError('A key may have 64 KB.');
+  if (input.key.length > KEY_LENGTH_MAX) throw new RangeError('A key may have at most 64 KB.');
   if (input.passphrase !== undefined && input.key.length > 0)
     needTimeToDecrypt(allowance, input.key);
   return described(

@@ -84,7 +84,7 @@ export const textIn = (parameters: AlgorithmInput, member: string): string =>
 export function numberIn(parameters: AlgorithmInput, member: string, max = 2 ** 32 - 1): number {
   const number = Math.trunc(Number(required(parameters, member)));
   if (number >= 0 && number <= max) return number;
-  throw new TypeError(`\`${member}\` of the algorithm is a number from 0 to ${max}.`);
+  throw new TypeError(`\`${member}\` of the algorithm must be a number from 0 to ${max}.`);
 }
 
 export function bytesIn(
@@ -95,7 +95,7 @@ export function bytesIn(
   if (isOptional && parameters[member] === undefined) return new Uint8Array();
   const bytes = required(parameters, member);
   if (bytes instanceof Uint8Array) return bytes;
-  throw new TypeError(`\`${member}\` of the algorithm is an ArrayBuffer or a typed array.`);
+  throw new TypeError(`\`${member}\` of the algorithm must be an ArrayBuffer or a typed array.`);
 }
 
 /** @param usage an operation that the algorithm must have */
@@ -106,7 +106,7 @@ export function algorithmOf(parameters: AlgorithmInput, usage?: string): Algorit
     fitting.find((one) => one.name.toLowerCase() === name.toLowerCase()) ??
     refuse(
       'NotSupportedError',
-      `The algorithms for this are ${fitting.map((one) => one.name).join(', ')}; this is ${name}.`,
+      `The algorithms for this are ${fitting.map((one) => one.name).join(', ')}; got ${name}.`,
     )
   );
 }
@@ -119,7 +119,7 @@ export function hashOf(identifier: unknown): string {
       : String(identifier);
   return (
     HASHES.find((hash) => hash === name.toUpperCase()) ??
-    refuse('NotSupportedError', `The hashes are ${HASHES.join(', ')}; this is ${name}.`)
+    refuse('NotSupportedError', `The hashes are ${HASHES.join(', ')}; got ${name}.`)
   );
 }
 

@@ -50,7 +50,7 @@ function counted(counter: Uint8Array, bits: number, task: Task): Buffer {
 
 function gcm(iv: Uint8Array, added: Uint8Array, tagBits: number, task: Task): Buffer {
   if (!TAG_BITS.includes(tagBits))
-    refuse('OperationError', `The tagLength of AES-GCM is one of ${TAG_BITS.join(', ')}.`);
+    refuse('OperationError', `The tagLength of AES-GCM must be one of ${TAG_BITS.join(', ')}.`);
   const { isEncrypting, key, data } = task;
   const name = (['aes-128-gcm', 'aes-192-gcm'] as const)[key.bytes.length / 8 - 2] ?? 'aes-256-gcm';
   const options = { authTagLength: tagBits / 8 };

@@ -48,7 +48,7 @@ function curveOf(parameters: AlgorithmInput): string {
   const name = textIn(parameters, 'namedCurve');
   return (
     CURVES.get(name) ??
-    refuse('NotSupportedError', `The curves are ${[...CURVES.keys()].join(', ')}; this is ${name}.`)
+    refuse('NotSupportedError', `The curves are ${[...CURVES.keys()].join(', ')}; got ${name}.`)
   );
 }
 
@@ -77,7 +77,7 @@ export function lengthOf(parameters: AlgorithmInput): number | null {
     return /^SHA-(?:1|256)$/u.test(hashIn(parameters)) ? 512 : 1_024;
   const length = numberIn(parameters, 'length');
   if (keyType === 'aes' && ![128, 192, 256].includes(length))
-    refuse('OperationError', 'An AES key has 128, 192 or 256 bits.');
+    refuse('OperationError', 'An AES key must have 128, 192 or 256 bits.');
   return length > 0 ? length : refuse('OperationError', 'An HMAC key cannot be empty.');
 }
 
@@ -147,7 +147,7 @@ function checkJwk(jwk: JsonWebKey, { algorithm, extractable, usages }: WebKey): 
 function readJwk({ keyType }: Algorithm, key: JsonWebKey): KeyObject {
   if (SECRET_TYPES.has(keyType)) {
     if (key.kty !== 'oct' || typeof key.k !== 'string')
-      refuse('DataError', "The JWK of a secret key has `kty: 'oct'` and `k`.");
+      refuse('DataError', "The JWK of a secret key must have `kty: 'oct'` and `k`.");
     return createSecretKey(Buffer.from(key.k, 'base64url'));
   }
   if (key.d === undefined) return createPublicKey({ key, format: 'jwk' });

@@ -83,7 +83,8 @@ function agree({ key, other }: Derivation, bits: number | null): Uint8Array {
     refuse('InvalidAccessError', 'The two keys have different algorithms or curves.');
   const secret = crypto.diffieHellman({ privateKey: unpack(key), publicKey: unpack(other) });
   if (bits === null) return secret;
-  if (bits > secret.length * 8) refuse('OperationError', `There are ${secret.length * 8} bits.`);
+  if (bits > secret.length * 8)
+    refuse('OperationError', `The shared secret has only ${secret.length * 8} bits.`);
   const kept = secret.subarray(0, Math.ceil(bits / 8));
   if (bits % 8 !== 0) kept[kept.length - 1] = (kept.at(-1) ?? 0) & (0xff << (8 - (bits % 8)));
   return kept;
@@ -116,7 +117,7 @@ function deriveBits(allowance: Allowance, derivation: Derivation, bits: number |
   const stretch = stretcherOf(allowance, known.name, parameters);
   checkUse(key, known, usage);
   if (bits === null || bits % 8 !== 0)
-    refuse('OperationError', `The length for ${known.name} is a multiple of 8.`);
+    refuse('OperationError', `The length for ${known.name} must be a multiple of 8.`);
   return failingAs('OperationError', () => stretch(key.bytes, bits / 8));
 }
 

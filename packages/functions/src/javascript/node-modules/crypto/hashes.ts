@@ -30,7 +30,9 @@ export const getHashes = (): string[] => [...ALGORITHMS.keys()];
 function algorithmOf(name: string) {
   const algorithm = ALGORITHMS.get(name.toLowerCase().replace(/^rsa-|(?<=^sha)-/gu, ''));
   if (algorithm !== undefined) return algorithm;
-  throw new Error(`Digest method not supported: ${name}. There are ${getHashes().join(', ')}.`);
+  throw new Error(
+    `Digest method not supported: ${name}. The supported methods are ${getHashes().join(', ')}.`,
+  );
 }
 
 /** Throws if the bytes have the placeholder of a secret. */

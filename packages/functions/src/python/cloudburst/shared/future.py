@@ -40,7 +40,7 @@ class CloudburstFuture:
             if self._stored is not ...:
                 return
             if has_ended:
-                message = f"The run {self.invocation} has ended, but {self.obj_id} does not have its result."
+                message = f"The run {self.invocation} ended, but {self.obj_id} does not have its result."
                 raise CloudError(message, "key-not-found")
             waited_s = time.monotonic() - began_s
             if timeout is not None and waited_s >= timeout and not self._has_ended():

@@ -17,7 +17,7 @@ export function DeletePanel(props: PanelProps<'delete'>) {
   return (
     <FormBody {...props} foot={foot}>
       <KeyRow value={form.key} onEdit={(key, how) => edit({ ...form, key }, how)} />
-      <Hint>It removes a key of any kind, also a counter or a set. The key need not exist.</Hint>
+      <Hint>It removes a key of any kind, even a counter or a set. The key need not exist.</Hint>
     </FormBody>
   );
 }

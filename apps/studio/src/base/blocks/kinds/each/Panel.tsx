@@ -138,7 +138,7 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
               The box then has the outcome <b>Some failed</b>.
             </>
           ) : (
-            'What other items have sent stays sent, and the next run sends it again.'
+            'Requests that other items sent are not undone, and the next run sends them again.'
           )}
         </Hint>
         <FailsRow card={card} />
@@ -152,7 +152,8 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
           placeholder={`${FLOW_LIMITS.concurrencyDefault}`}
           hint={
             takesTurns
-              ? 'With a Get, Put or Delete inside, items take turns, so that two of one key act in their order.'
+              ? 'With a Get, Put or Delete inside, items take turns, so that items with the ' +
+                'same key run in order.'
               : undefined
           }
           isDisabled={takesTurns}

@@ -54,7 +54,7 @@ export const putBlock: Block<'put'> = {
   prompts: { key: 'Say which key to put.', value: 'Say what to put.' },
   nodeName: ({ key }) => nameAfterKey('put', key),
   refusalInForEach: ({ onlyIfNew }) =>
-    onlyIfNew && 'Only if new does not fit into a For each. Choose Only new items in its panel.',
+    onlyIfNew && 'Only if new cannot be used in a For each. Choose Only new items in its panel.',
   sentence: ({ key, value, onlyIfNew, ttlMs }, { partsOf }) =>
     saying(
       'Put',

@@ -50,7 +50,7 @@ function Differences({ pasted }: { readonly pasted: Pasted }) {
   if ('refusal' in pasted)
     return (
       <PanelNotice asks>
-        <b role="alert">The command was not taken.</b> {pasted.refusal}
+        <b role="alert">The command was not accepted.</b> {pasted.refusal}
       </PanelNotice>
     );
   const notes = pasted.notes.filter((note) => isShown || !pasted.usual.includes(note));

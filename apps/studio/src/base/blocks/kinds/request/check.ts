@@ -31,7 +31,8 @@ export function checkRequest(form: FormOfKind<'request'>): Finding[] {
       'field-in-host',
       'url',
       'A field or a secret cannot be a part of the host.',
-      'Type the host and a / before it. For a link to the next page, tick Read all pages. Any other whole URL needs a function.',
+      'Type the host and a / before it. For a link to the next page, tick Read all pages. ' +
+        'Any other computed URL needs a function.',
     );
   if (body !== undefined && /^(?:GET|HEAD)$/u.test(method))
     warn(

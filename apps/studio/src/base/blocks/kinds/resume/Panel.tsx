@@ -186,8 +186,8 @@ export function ResumePanel(props: PanelProps<'resume'>) {
       )}
       {lacking.length > 0 && (
         <PanelNotice asks>
-          {form.dag} uses <code>{namesText(lacking)}</code> of the answer, which this one lacks. Add
-          a row of that name.
+          {form.dag} uses <code>{namesText(lacking)}</code> of the answer, which this answer lacks.
+          Add a row of that name.
         </PanelNotice>
       )}
     </FormBody>
