@@ -290,11 +290,13 @@ export class RunDirectory {
   /**
    * The run's DAG, followed by its sub-DAGs; empty for a function. `undefined` if they are gone: a draft is
    * not archived, and a limited space forgets old versions.
+   *
+   * @param found the run, if the caller has already found it. The history may have forgotten it since.
    */
-  async dagsOf(id: InvocationId): Promise<readonly Dag[] | undefined> {
+  async dagsOf(id: InvocationId, found?: RunRecord): Promise<readonly Dag[] | undefined> {
     const { invocations, catalog } = this.#deps;
     const kept = await invocations.waits.dagsOf(id);
-    const { program } = (kept === undefined ? await this.find(id) : undefined) ?? {};
+    const { program } = (kept === undefined ? (found ?? (await this.find(id))) : undefined) ?? {};
     if (program === undefined) return kept;
     const dags: Dag[] = [];
     for (const reference of program.kind === 'dag' ? [program, ...program.subDags] : []) {
@@ -579,7 +581,8 @@ export class RunDirectory {
     const past = await this.#pastOf(isAccepted ? { ...run, isAccepted } : run);
     const { firstRun } = run.related ?? {};
     const { trigger } = (firstRun === undefined ? run : await this.find(firstRun)) ?? {};
-    const dags = hasRunFailed(run) ? (await this.dagsOf(id))?.slice() : undefined;
+    // Without these DAGs, a retry cannot detect that a deploy has renamed a committed node, and repeats it.
+    const dags = hasRunFailed(run) ? (await this.dagsOf(id, run))?.slice() : undefined;
     const atStart = past.given === undefined && (await this.#givenAtStart(run));
     const whole = { ...past, newest, trigger, dags, ...atStart };
     return hasRunFailed(run) && run.isDryRun !== true

@@ -64,7 +64,15 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
     };
   };
   if (moment === 'reading') deployBefore(runs, 'findPast');
-  else if (moment === 'submitting') deployBefore(retries, 'retry');
+  else if (moment === 'forgetting') {
+    await catalog.putDag(paying(name, id, last));
+    // The history forgets the run after the request has found it once.
+    const find = runs.find.bind(runs);
+    runs.find = (run) => {
+      runs.find = async () => undefined;
+      return find(run);
+    };
+  } else if (moment === 'submitting') deployBefore(retries, 'retry');
   else {
     await catalog.putDag(withoutWait(name, 'take'));
     deployBefore(server.cluster.gateway, 'invokeUnlocked', async () => {
@@ -80,6 +88,8 @@ async function retryDuring(moment: string, name: string, id: string, last?: stri
 const MOMENTS = [
   ['reading', 'order'],
   ['reading', 'inner'],
+  ['forgetting', 'order'],
+  ['forgetting', 'inner'],
   ['submitting', 'order'],
   ['submitting', 'inner'],
 ];
