@@ -15,7 +15,13 @@ import {
 } from '../ports/run-history.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { DefinitionKind, Program } from '../protocol/program.ts';
-import { hasRunFailed, isTrial, listed, type RunRecord } from '../protocol/run-record.ts';
+import {
+  draftedGraphOf,
+  hasRunFailed,
+  isTrial,
+  listed,
+  type RunRecord,
+} from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -291,7 +297,8 @@ export class RunDirectory {
    * The run's DAG, followed by its sub-DAGs; empty for a function. `undefined` if they are gone: a draft is
    * not archived, and a limited space forgets old versions.
    *
-   * @param found the run, if the caller has already found it. The history may have forgotten it since.
+   * @param found the run, if the caller has already found it. The history may have forgotten it since. If
+   *   its DAG was a draft, the result has the nodes and edges from this record.
    */
   async dagsOf(id: InvocationId, found?: RunRecord): Promise<readonly Dag[] | undefined> {
     const { invocations, catalog } = this.#deps;
@@ -300,7 +307,8 @@ export class RunDirectory {
     if (program === undefined) return kept;
     const dags: Dag[] = [];
     for (const reference of program.kind === 'dag' ? [program, ...program.subDags] : []) {
-      const dag = await catalog.dags.version(reference);
+      const drafted = found && reference === program ? draftedGraphOf(found) : undefined;
+      const dag = drafted ?? (await catalog.dags.version(reference));
       if (dag === undefined) return undefined;
       dags.push({ ...dag, name: reference.name });
     }

@@ -2,7 +2,7 @@
  * A run's record in the history, and its stored form. Values stay JSON text.
  */
 import type { HeldBy, OpenWait } from '@stormglass/contract';
-import type { Failure, InvocationId, WorkerId } from '@stormglass/core';
+import type { Dag, Failure, InvocationId, WorkerId } from '@stormglass/core';
 import type { Concern, RelatedRuns, RunMove, Supersession } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
 
@@ -22,6 +22,14 @@ export interface RecordedDraft {
   readonly sent: string;
   /** Its DAG and functions as `GET /invocations/{id}/program` shows them. */
   readonly details: string;
+}
+
+type DraftedGraph = Pick<Dag, 'version' | 'nodes' | 'edges'>;
+
+/** The DAG that a run's draft had in place of the published one; `undefined` if it had none. */
+export function draftedGraphOf({ draft }: RunRecord): DraftedGraph | undefined {
+  const { dag }: { dag?: DraftedGraph } = JSON.parse(draft?.details || '{}');
+  return dag && { version: dag.version, nodes: dag.nodes, edges: dag.edges };
 }
 
 export interface RunRecord {
