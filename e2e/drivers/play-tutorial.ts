@@ -47,14 +47,15 @@ async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void
   await press('Run');
   await expect(page.getByTestId('provenance')).toContainText(nextBlock());
   await onPicture('blocks');
-  await press('Run two at once');
+  const runTwo = 'Run two at once';
+  await press(runTwo);
   await expect(page).toHaveURL(/[?&]key=jar/u);
   await expect(page.getByTestId('step-code')).toHaveCount(2);
   await onPicture('why');
   await press('Repair it');
   await page.getByRole('button', { name: label('Count instead') }).click();
   await studio.expectNote(/now counts/u);
-  await studio.fromRunMenu(label('Run two at once'));
+  await studio.fromRunMenu(label(runTwo));
   await expect(page.getByTestId('provenance')).toContainText(nextBlock());
   const shares = page.getByTestId('stored-count:jar').getByTestId('counter-shares');
   await expect(shares.last()).toHaveAccessibleName(/^1 from \S+ \+ 1 from \S+ = 2$/u);

@@ -25,7 +25,7 @@ import { useRun } from '../base/backend/run-store.ts';
 import { SubjectScreen } from '../base/page/SubjectScreen.tsx';
 import { loadCommandPalette } from '../base/page/Tools.tsx';
 import { loadPanel, loadWorkbench, Workspace } from './workspace/Workspace.tsx';
-import { useCommandKeys } from '../base/ui/commands.ts';
+import { commands, useCommandKeys } from '../base/ui/commands.ts';
 import { loadPublishing, publishDraft } from './load-saving.ts';
 import { redoWithNote, undoWithNote } from './undo-with-note.ts';
 import { useExampleArguments } from './example-arguments.ts';
@@ -55,7 +55,9 @@ function useLevelRepair(isOpen: boolean): void {
     if (!isAsked || !isOpen) return;
     setLevel('serializable');
     changeQuery({ repair: undefined });
-    showNote('The draft is now Serializable: of two such runs, one restarts. Try Run two at once.');
+    showNote(
+      `The draft is now Serializable: of two such runs, one restarts. Try ${commands['run-two'].title}.`,
+    );
   }, [isAsked, isOpen]);
 }
 

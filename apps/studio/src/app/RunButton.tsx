@@ -103,7 +103,7 @@ export function RunButton() {
         />
         <MenuCommand
           Icon={Copy}
-          title="Run two at once"
+          title={commands['run-two'].title}
           hint="Two real runs. Shows their join, or a lost update"
           keys={commands['run-two'].keys[0]}
           onChoose={state.runTwo}

@@ -1,4 +1,4 @@
-/** The sentences that say how the two runs of *Run two at once* ended. Pure. */
+/** The sentences that say how the two overlapping runs of the command `run-two` ended. Pure. */
 import type { InvocationStatus } from '@stormglass/contract';
 import type { MergedRuns } from '../base/picture/merged-runs.ts';
 

@@ -60,7 +60,7 @@ function Band({
       forgetClock(id);
       location.assign(withBase('/learn'));
     } else if (key === 'v') changeQuery({ present: isSlide ? undefined : 1 });
-    else if (BACK_KEYS.includes(key) && due?.takeBack) due.takeBack();
+    else if (BACK_KEYS.includes(key) && due?.stepBack) due.stepBack();
     else if (BACK_KEYS.includes(key)) around.go(-1);
     else if (!NEXT_KEYS.includes(key)) around.press(key);
     else if (due?.label === undefined) around.go(1);

@@ -17,7 +17,7 @@ interface Due {
   /** Absent while the screen is busy. */
   readonly take?: () => void;
   /** Absent if the back key leaves the item. */
-  readonly takeBack?: () => void;
+  readonly stepBack?: () => void;
   readonly problem?: string;
 }
 
@@ -29,7 +29,7 @@ function dueOfShow(show: LabShow): Due | undefined {
   if (show.status === 'searching') return { label: 'Searching…' };
   if (show.status === 'unbroken') return undefined;
   const { showings, showingIndex: at, playIndex } = show;
-  const back = at > 0 ? { takeBack: () => moveShow(at - 1, Infinity) } : {};
+  const back = at > 0 ? { stepBack: () => moveShow(at - 1, Infinity) } : {};
   const next = showings[at + 1];
   const label = next && `Try it at ${levelWords(next.level)}`;
   if (playIndex + 1 < (showings[at]?.plays.length ?? 0))

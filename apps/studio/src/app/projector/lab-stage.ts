@@ -215,7 +215,7 @@ export function labTripOf(play: PlayResult): StageTrip | undefined {
 
 type AccessSentence = readonly [start: string, key: string, end: string];
 
-const TOLD_ACCESSES_MAX = 2;
+const DESCRIBED_ACCESSES_MAX = 2;
 
 /** Sentences for the last accesses that the broken rule has looked at, with their results in this play. */
 export function accessSentencesOf(play: PlayResult, { witnesses }: Verdict): AccessSentence[] {
@@ -229,7 +229,7 @@ export function accessSentencesOf(play: PlayResult, { witnesses }: Verdict): Acc
         witness.key === key,
     ),
   );
-  return (named.length > 0 ? named : kept).slice(-TOLD_ACCESSES_MAX).map((access) => {
+  return (named.length > 0 ? named : kept).slice(-DESCRIBED_ACCESSES_MAX).map((access) => {
     const { run, node, key, worker } = access;
     const isShared = kept.some((other) => other.node === node && other.run !== run);
     const who = `${isShared ? `${run}’s` : 'the'} function ${node}, on worker ${worker},`;

@@ -1,4 +1,4 @@
-/** The headline after *Run two at once*, if both runs have merged into one key. */
+/** The headline for two overlapping runs that have both merged into one key. */
 import type { MergedRuns } from '../../base/picture/merged-runs.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { mergeExplanationOf } from '../two-runs-text.ts';

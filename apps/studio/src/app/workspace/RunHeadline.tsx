@@ -46,7 +46,7 @@ import { runHeadlineOf } from '../../base/text/run-headline.ts';
 import { anomaliesOf, behindText, shortId } from '../../base/text/run-texts.ts';
 import { updateOf } from '../../base/text/update-text.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
-import { offeredCommands } from '../../base/ui/commands.ts';
+import { commands, offeredCommands } from '../../base/ui/commands.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOutdatedRun } from './use-outdated-run.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
@@ -389,7 +389,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
         {(merged ?? shownUpdateOf(run)) !== undefined && (
           <Button data-testid="run-two" onPress={() => offeredCommands().get('run-two')?.()}>
             <Copy size={14} aria-hidden />
-            Run two at once
+            {commands['run-two'].title}
           </Button>
         )}
         <Links run={{ dag, invocation }} />

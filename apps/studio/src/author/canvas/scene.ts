@@ -48,7 +48,7 @@ export interface SceneInput {
   readonly start: StartRows;
   /** A run is shown, for which a narrow card needs two more rows. */
   readonly hasRun: boolean;
-  /** The node that has a row for each run of *Run two at once*. */
+  /** The node that has a row for each of two overlapping runs. */
   readonly ranTwice?: string | undefined;
 }
 

@@ -171,8 +171,8 @@ test.each([
 function openReleased(drawer: Drawer) {
   const backend = fakeBackend({ request: () => new Promise(() => undefined) });
   const old = Object.entries(FORM_FUNCTIONS).flatMap(([block, name]) =>
-    released.flatMap(({ code, lines }) =>
-      code === `form-${block}` ? { name, source: lines.join('\n') } : [],
+    released.flatMap(({ release, code, lines }) =>
+      release === '1.3.0' && code === `form-${block}` ? { name, source: lines.join('\n') } : [],
     ),
   );
   const today = FUNCTIONS.map((fn) =>

@@ -4,7 +4,7 @@ import type { CardFinding } from '../drawing/finding.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import type { Rollbacks } from '../triggers/rollbacks.ts';
 
-export interface Surroundings {
+export interface OutsideContext {
   /** The DAG's triggers, with the draft's changes. */
   readonly triggers: readonly Pick<TriggerDetail, 'http' | 'schedule'>[];
   /** The published DAGs. They are loaded only for a drawing with *Resume a run*. */

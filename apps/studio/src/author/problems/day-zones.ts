@@ -3,9 +3,12 @@ import { otherZoneIn } from '../../base/document/day-zones.ts';
 import type { CardFinding } from '../drawing/finding.ts';
 import { zoneCommands } from '../drawing/form-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import type { Surroundings } from './context.ts';
+import type { OutsideContext } from './context.ts';
 
-export function dayZoneWarnings(sketch: Sketch, triggers: Surroundings['triggers']): CardFinding[] {
+export function dayZoneWarnings(
+  sketch: Sketch,
+  triggers: OutsideContext['triggers'],
+): CardFinding[] {
   const zones = triggers.flatMap(({ schedule }) =>
     schedule !== undefined && 'cron' in schedule ? (schedule.timezone ?? 'UTC') : [],
   );

@@ -12,7 +12,7 @@ import type { CardFinding } from '../drawing/finding.ts';
 import { PARTS } from '../drawing/form-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { parametersIn, pathStep, takesBody } from '../../base/document/request-paths.ts';
-import type { Surroundings } from './context.ts';
+import type { OutsideContext } from './context.ts';
 
 /** The method, and the URL without its query and a final slash. A chip stands there as `*`. */
 function addressOf({ form }: Card) {
@@ -126,7 +126,7 @@ function warningOf(
 /** No consistency level prevents this race, because the record is not in the store. */
 export function doubleCreateWarnings(
   sketch: Sketch,
-  triggers: Surroundings['triggers'],
+  triggers: OutsideContext['triggers'],
 ): CardFinding[] {
   const requests = [...sketch.drawing.cardById.values()].filter(({ kind }) => kind === 'request');
   const route = triggers.find(({ http }) => http !== undefined)?.http;

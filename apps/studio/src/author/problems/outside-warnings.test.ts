@@ -6,7 +6,7 @@ import type { FormValue } from '../../base/document/form-values.ts';
 import type { Condition, FormOf } from '../../base/document/forms.ts';
 import { Drawer } from '../edits/testkit/drawer.ts';
 import { ROLLS_BACK } from '../triggers/rollbacks.ts';
-import type { Surroundings } from './context.ts';
+import type { OutsideContext } from './context.ts';
 import { otherDayZoneOf } from '../../base/document/day-zones.ts';
 import { findProblems } from './find-problems.ts';
 import { outsideCheckOf } from './outside-warnings.ts';
@@ -15,13 +15,13 @@ import { resumersOf } from './unfit-resumes.ts';
 const EMAIL = { $field: 'request.email' };
 const CRM = 'https://crm.example';
 
-function warningOf({ sketch }: Drawer, kind: string, around: Partial<Surroundings> = {}) {
+function warningOf({ sketch }: Drawer, kind: string, around: Partial<OutsideContext> = {}) {
   const checkOutside = outsideCheckOf({ triggers: [], dags: [], ...around });
   const problems = findProblems(sketch, undefined, { ...ROLLS_BACK, checkOutside });
   return problems.find((problem) => problem.kind === kind);
 }
 
-function applyFix(drawer: Drawer, kind: string, around?: Partial<Surroundings>): void {
+function applyFix(drawer: Drawer, kind: string, around?: Partial<OutsideContext>): void {
   drawer.edit(warningOf(drawer, kind, around)!.fixes![0]!.edit(drawer.sketch, String));
   expect(warningOf(drawer, kind, around)).toBeUndefined();
 }
@@ -112,7 +112,7 @@ test.each<[FormValue, Parameters<typeof dagWith>, string | undefined]>([
   ],
   ['ship', ['approve', { answer: ['hold'] }, 'a.b'], '`approve` takes only the choices hold.'],
   ['ship', ['approve', { answer: 'yes-no' }, 'a.b'], '`approve` takes Yes or No.'],
-])('a Resume with the choice %j, after a change to %j: %s', (choice, changed, misfit) => {
+])('a Resume with the choice %j, after a change to %j: %s', (choice, changed, incompatibility) => {
   const drawer = new Drawer();
   const form: FormOf<'resume'> = {
     block: 'resume',
@@ -124,6 +124,6 @@ test.each<[FormValue, Parameters<typeof dagWith>, string | undefined]>([
   drawer.add('answer', form);
   const [before, after] = [dagWith('approve', CHOICES, 'a.b'), dagWith(...changed)];
   const dags = [before, toDagDetail(drawer.sketch.document, 'hook', 1)];
-  expect(resumersOf(dags, ['orders'], before, after)).toEqual([{ name: 'hook', misfit }]);
-  expect(warningOf(drawer, 'unfit-resume', { dags: [after] })?.headline[1]).toBe(misfit);
+  expect(resumersOf(dags, ['orders'], before, after)).toEqual([{ name: 'hook', incompatibility }]);
+  expect(warningOf(drawer, 'unfit-resume', { dags: [after] })?.headline[1]).toBe(incompatibility);
 });

@@ -1,7 +1,7 @@
 /** The warnings of blocks that depend on triggers, services or other DAGs. Only blocks load them. */
 import type { CardFinding } from '../drawing/finding.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import type { Surroundings } from './context.ts';
+import type { OutsideContext } from './context.ts';
 import { dayZoneWarnings } from './day-zones.ts';
 import { doubleCreateWarnings } from './double-creates.ts';
 import { resumeWarnings } from './unfit-resumes.ts';
@@ -11,7 +11,7 @@ type Check = (sketch: Sketch) => CardFinding[];
 let last: { readonly key: string; readonly check: Check } | undefined;
 
 /** The same function for equal surroundings, so that all panels share one list of problems. */
-export function outsideCheckOf({ triggers, dags }: Surroundings): Check {
+export function outsideCheckOf({ triggers, dags }: OutsideContext): Check {
   const key = JSON.stringify([
     triggers.map(({ http, schedule }) => [http, schedule]),
     dags.map(({ name, etag }) => [name, etag]),

@@ -17,7 +17,7 @@ export const resumesAmong = (nodes: readonly DagNode[]): Resume[] =>
     .filter((form) => form.block === 'resume');
 
 /** The reason why no run of `dag` would take the answer. */
-function misfitOf({ wait: id, answer }: Resume, dag: Dag): string | undefined {
+function incompatibilityOf({ wait: id, answer }: Resume, dag: Dag): string | undefined {
   if (dag.runName === undefined)
     return `The runs of ${dag.name} have no names. You can name them in the panel of its start.`;
   const wait = dag.nodes.find((node) => node.id === id)?.wait;
@@ -36,16 +36,16 @@ export const resumeWarnings = (sketch: Sketch, dags: readonly Dag[]): CardFindin
   [...sketch.drawing.cardById.values()].flatMap(({ id, form }): CardFinding | [] => {
     if (form?.block !== 'resume') return [];
     const dag = dags.find(({ name }) => name === form.dag);
-    const misfit = dag && misfitOf(form, dag);
-    if (misfit === undefined) return [];
-    const headline = ['No new run would be resumed.', misfit] as const;
+    const incompatibility = dag && incompatibilityOf(form, dag);
+    if (incompatibility === undefined) return [];
+    const headline = ['No new run would be resumed.', incompatibility] as const;
     return { severity: 'warning', kind: 'unfit-resume', card: id, headline };
   });
 
 export interface Resumer {
   readonly name: DagName;
   /** Why one of its blocks, which fits the published DAG, will no longer fit. */
-  readonly misfit: string | undefined;
+  readonly incompatibility: string | undefined;
 }
 
 /**
@@ -61,10 +61,10 @@ export function resumersOf(
   return dags.flatMap((dag): Resumer | [] => {
     const { name, nodes } = dag.name === after.name ? after : dag;
     const resumes = resumesAmong(nodes).filter((form) => names.includes(form.dag));
-    const misfit = resumes
-      .filter((form) => misfitOf(form, before) === undefined)
-      .map((form) => misfitOf(form, after))
+    const incompatibility = resumes
+      .filter((form) => incompatibilityOf(form, before) === undefined)
+      .map((form) => incompatibilityOf(form, after))
       .find(Boolean);
-    return resumes.length === 0 ? [] : { name, misfit };
+    return resumes.length === 0 ? [] : { name, incompatibility };
   });
 }

@@ -95,11 +95,11 @@ const reachedRows = ({ triggers, dags, breaks, resumers = [] }: Publication, now
     name,
     note: breaks.includes(name) ? 'no longer fits' : '',
   })),
-  ...resumers.map(({ name, misfit }) => ({
+  ...resumers.map(({ name, incompatibility }) => ({
     key: `resumer ${name}`,
     kind: 'DAG',
     name,
-    note: misfit === undefined ? 'resumes its runs' : 'no longer fits',
+    note: incompatibility === undefined ? 'resumes its runs' : 'no longer fits',
   })),
 ];
 
@@ -129,7 +129,8 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
     choose('confirm');
   }
   const { signatures, breaks, warnings, dagWarnings, exposing = [], fixedKeys = [] } = question;
-  const unfit = question.resumers?.filter(({ misfit }) => misfit !== undefined) ?? [];
+  const unfit =
+    question.resumers?.filter(({ incompatibility }) => incompatibility !== undefined) ?? [];
   const isHarmful = breaks.length + unfit.length > 0;
   return (
     <Dialog
@@ -213,10 +214,10 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             The <code>{name}</code> of <strong>{node}</strong> {FIXED_KEY_EFFECT}
           </Notice>
         ))}
-        {unfit.map(({ name, misfit = '' }) => (
+        {unfit.map(({ name, incompatibility = '' }) => (
           <Notice key={name} tone="warning" data-testid="unfit-resumer">
             <strong>{name}</strong> will resume no new run until you change its <i>Resume a run</i>.{' '}
-            {withCode(misfit)}
+            {withCode(incompatibility)}
           </Notice>
         ))}
         {breaks.length > 0 && (

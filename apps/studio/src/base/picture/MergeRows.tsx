@@ -1,4 +1,4 @@
-/** The two rows of a merge block after *Run two at once*: what each run contributed, and what it saw. */
+/** The two rows of a merge block after two overlapping runs: what each run contributed, and what it saw. */
 import { Shares } from '../clock-glyph/Shares.tsx';
 import { RunBadge } from '../step-picture/Tags.tsx';
 import type { MergedRuns } from './merged-runs.ts';

@@ -1,4 +1,4 @@
-/** The two runs that *Run two at once* has last started, if they have merged into one key. */
+/** The last pair of overlapping runs that the editor started, if they have merged into one key. */
 import { createStore, useStore } from 'zustand';
 import { useRun } from '../backend/run-store.ts';
 import type { MergedRuns } from './merged-runs.ts';

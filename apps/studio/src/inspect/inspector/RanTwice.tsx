@@ -1,4 +1,4 @@
-/** A merge block's part of *Run two at once*, in place of its part of one run. */
+/** Shows what a merge block did in two overlapping runs, instead of its part in a single run. */
 import { Hint, PreviewFoot } from '../../author/panel-parts/parts.tsx';
 import { MergeRows } from '../../base/picture/MergeRows.tsx';
 import type { MergedRuns } from '../../base/picture/merged-runs.ts';

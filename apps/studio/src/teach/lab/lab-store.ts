@@ -16,7 +16,7 @@ interface Origin {
   readonly stepHref?: string | undefined;
   /** For a recorded run: how its replay went, until that is dismissed or the experiment changes. */
   readonly report?: ReplayReport | undefined;
-  /** The number of runs that the link asks *Many at once* for. */
+  /** The number of concurrent runs that the link asks for. */
   readonly many?: number | undefined;
 }
 

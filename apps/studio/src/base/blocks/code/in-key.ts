@@ -1,4 +1,4 @@
-/** How a field stands in a key. */
+/** How a field is inserted into a key. */
 import { fieldError } from './field-error.ts';
 
 // All runs without the field's text would share one key.

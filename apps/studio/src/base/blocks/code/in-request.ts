@@ -1,4 +1,4 @@
-/** How a field stands in the texts of a request. */
+/** How a field is inserted into the URL, headers and body of a request. */
 import type { Encode } from './filler.ts';
 import { fieldError } from './field-error.ts';
 

@@ -21,6 +21,7 @@ import { Dialog } from '../../../base/ui/Dialog.tsx';
 import { placeNodes } from '../use-draft.ts';
 import { RepairList } from './RepairList.tsx';
 import { useRepairs } from './use-repairs.ts';
+import { commands } from '../../../base/ui/commands.ts';
 
 interface RepairDialogProps {
   readonly run: InvocationStatus;
@@ -31,13 +32,11 @@ interface RepairDialogProps {
 }
 
 const NOTES: Readonly<Partial<Record<Repair['kind'], string>>> = {
-  serializable:
-    'The draft is now Serializable: of two such runs, one restarts. Try Run two at once.',
-  update: 'The draft now uses cloud.update: of two such runs, one restarts. Try Run two at once.',
+  serializable: `The draft is now Serializable: of two such runs, one restarts. Try ${commands['run-two'].title}.`,
+  update: `The draft now uses cloud.update: of two such runs, one restarts. Try ${commands['run-two'].title}.`,
 };
 
-const COUNT_NOTE =
-  'The draft now counts: the store adds up what all runs merge. Try Run two at once.';
+const COUNT_NOTE = `The draft now counts: the store adds up what all runs merge. Try ${commands['run-two'].title}.`;
 
 function Repairs({ run, lostKey, node, dag }: RepairDialogProps & { readonly dag: DagDetail }) {
   const [, navigate] = useLocation();

@@ -1,4 +1,4 @@
-/** *Many at once*: up to 40 runs of the DAG from the same data, at one level or at two. */
+/** The screen that plays up to 40 concurrent runs of the DAG from the same data, at one level or at two. */
 import type { Experiment } from '@stormglass/contract/lab';
 import { allLevels, levelTraits } from '@stormglass/core';
 import { useState } from 'react';

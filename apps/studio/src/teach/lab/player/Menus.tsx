@@ -8,6 +8,7 @@ import { Button } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import { changeView, labStore, selectInterleaving } from '../lab-store.ts';
 import { type Find, findsOf, type LabSearch } from '../search/lab-search.ts';
+import { commands } from '../../../base/ui/commands.ts';
 
 interface OrderMenuProps {
   readonly search: LabSearch | undefined;
@@ -58,7 +59,11 @@ export function AddRunMenu({
 }) {
   const items = [
     { id: 'one', title: 'Another run…', hint: 'The same again, or a rival that writes its keys' },
-    { id: 'many', title: 'Many at once', hint: `Up to 40 runs of ${experiment.dag.name}` },
+    {
+      id: 'many',
+      title: commands['lab-concurrent'].title,
+      hint: `Up to 40 runs of ${experiment.dag.name}`,
+    },
   ];
   return (
     <Menu

@@ -83,7 +83,7 @@ export const labExamples = examples.flatMap(({ compared, ...example }): LabExamp
 export const idOfExample = ({ title }: LabExample): string =>
   title.toLowerCase().replaceAll(/\W+/gu, '-');
 
-/** @param many opens *Many at once* with this many runs */
+/** @param many opens the screen of concurrent runs with this many runs */
 export async function loadExample(
   { load, compared, chosen }: LabExample,
   many?: number,

@@ -108,8 +108,8 @@ function Story({ lesson, step }: { readonly lesson: Lesson; readonly step: numbe
   const script = useMemo(() => {
     // A question beside a picture may have no story. The hand-out then has the lesson's first.
     const { lines } = scriptOf(lesson, step, true);
-    const told = lines.length > 0 ? step : (storiesOf(lesson)[0]?.lines.at(-1)?.step ?? step);
-    return { ...scriptOf(lesson, told, true), picture: undefined };
+    const storyStep = lines.length > 0 ? step : (storiesOf(lesson)[0]?.lines.at(-1)?.step ?? step);
+    return { ...scriptOf(lesson, storyStep, true), picture: undefined };
   }, [lesson, step]);
   const { scene, failure } = useScene(script);
   const versions = scene && versionsViewOf(scene, 0);
