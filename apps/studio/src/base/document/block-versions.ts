@@ -22,28 +22,31 @@ export const BLOCK_CODES = [
 
 export type BlockCode = (typeof BLOCK_CODES)[number];
 
-/** The code of the releases, newest first. An entry stays for ever. A new block needs none. */
+/** The code of the releases, newest first. An entry stays for ever. Unreleased code needs none. */
 const RELEASED: Readonly<Partial<Record<BlockCode, readonly string[]>>> = {
   get: ['2mdkz4cnv3'],
   'get-by-fields': ['1wtju69hmi', 'mkphbt4ev'],
   put: ['2m2x7yey84'],
   'put-by-fields': ['35qlxb7uw', '2mn6hh84ms'],
   add: ['2e8rbxm3hx', '2qo421nlt2'],
-  request: ['5y109t5bg', '23azo9wws0'],
-  'plain-request': ['25ocbyzuxa', '1yneoootr6'],
+  request: ['129d2tq11q', '5y109t5bg', '23azo9wws0'],
+  'plain-request': ['1845x3ofoo', '25ocbyzuxa', '1yneoootr6'],
   receive: ['24qatpo11t'],
-  'checked-receive': ['ky8tbwugx'],
-  'form-get': ['1a6i1qwnr8'],
-  'form-put': ['2qeo60xff2'],
-  'form-add': ['x1kmlt6z4'],
-  'form-make': ['u9e9hjf8i'],
-  'form-request': ['1jf9wakeai'],
-  'form-if': ['vbo503nz3'],
-  'form-each': ['24mfvoiveh'],
-  'form-row': ['147nbfbi4'],
-  'form-count': ['f2yca1tb0'],
-  'form-respond': ['1pennrcahj'],
-  'form-resume': ['2g6h0s3zf6'],
+  'checked-receive': ['21rspwthv6', 'ky8tbwugx'],
+  'form-get': ['2q8q4d7lnf', '1a6i1qwnr8'],
+  'form-put': ['jsdruzl1b', '2qeo60xff2'],
+  'form-merge': ['14izq0q7w8'],
+  'form-delete': ['19fh7yhfsi'],
+  'form-find': ['2mwvkiqc70'],
+  'form-add': ['1nv57d808p', 'x1kmlt6z4'],
+  'form-make': ['2q63qc1qga', 'u9e9hjf8i'],
+  'form-request': ['1grnzagbz5', '1jf9wakeai'],
+  'form-if': ['1s56q94jxj', 'vbo503nz3'],
+  'form-each': ['1q48dtsd0m', '24mfvoiveh'],
+  'form-row': ['187r4lfvgf', '147nbfbi4'],
+  'form-count': ['4t4bpekqu', 'f2yca1tb0'],
+  'form-respond': ['23ux7craf1', '1pennrcahj'],
+  'form-resume': ['1mba28zjtd', '2g6h0s3zf6'],
   'form-parts': ['gt8bqh3cw'],
 };
 
