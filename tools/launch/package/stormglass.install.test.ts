@@ -192,7 +192,7 @@ test('without a registry, the first use of the test kit says what it needs, and 
   expect(readdirSync(join(home, 'no registry/stormglass'))).toEqual([]);
 });
 
-test('test files that start in parallel build the test kit once, and later ones need no registry', async () => {
+test('parallel test files build the test kit once, and later ones need no registry', async () => {
   const cache = { XDG_CACHE_HOME: join(home, 'kit alone') };
   const runAll = async (variables) => {
     const results = await Promise.all(
