@@ -6,14 +6,14 @@ import { replicasViewOf } from '../pictures/replicas-view.ts';
 import { lessonText } from '../testkit/lesson-text.ts';
 import { restOf } from './playback.ts';
 import { eventsOf } from './rows.ts';
-import { playScene } from './scene.ts';
+import { buildScene } from './scene.ts';
 import { scriptOf, wholeScript } from './script.ts';
 
 function sceneAt(text: string, step: number, isAnswerHidden = false) {
   const parsed = parseLesson(text);
   assert(parsed.ok);
   const script = scriptOf(parsed.lesson, step, isAnswerHidden);
-  return playScene(script, [script.level], playStory);
+  return buildScene(script, [script.level], playStory);
 }
 
 const likes = lessonText('likes-in-any-order');
@@ -85,7 +85,7 @@ it('keeps the fixed stage where the replicas would hide a cache or another key',
   const scenes = await Promise.all([
     sceneAt(likes.replace('s1 → A: 1, C: 10', 'A'), 3),
     sceneAt(likes.replace('replicate likes', 'replicate likes\ninit other=1'), 3),
-    playScene(wholeScript(['init k=1', 'replicate k', 'ann@A get k'], 'lww'), ['lww'], playStory),
+    buildScene(wholeScript(['init k=1', 'replicate k', 'ann@A get k'], 'lww'), ['lww'], playStory),
   ]);
   expect(scenes.map(({ replicatedKey }) => replicatedKey)).toEqual([
     undefined,

@@ -32,7 +32,7 @@ function replicatedKeyOf({ picture, versions }: Script, story: PlayedStory | und
   return story?.facts.keys.length === 1 && !drawsOthers ? replicas[0]?.key : undefined;
 }
 
-export async function playScene(
+export async function buildScene(
   script: Script,
   levels: readonly ConsistencyLevel[],
   play: (lines: readonly string[], level: ConsistencyLevel) => Promise<PlayedStory>,

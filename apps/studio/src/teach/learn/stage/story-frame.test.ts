@@ -8,7 +8,7 @@ import { lookOf } from '../../../base/stage/stage-layout.ts';
 import { lessonText, lessonTexts } from '../testkit/lesson-text.ts';
 import { narrationOf } from './outcome.ts';
 import { restOf } from './playback.ts';
-import { type Scene, playScene } from './scene.ts';
+import { type Scene, buildScene } from './scene.ts';
 import { scriptOf, wholeScript } from './script.ts';
 import { storyFrameOf } from './story-frame.ts';
 import { versionsOf } from './story-session.ts';
@@ -30,7 +30,7 @@ function play(lines: readonly string[], level: ConsistencyLevel): Promise<Played
 function sceneAt(lesson: Lesson, step: number, isHidden = false): Promise<Scene> {
   const script = scriptOf(lesson, step, isHidden);
   const second = script.maskIndex === undefined ? script.against : undefined;
-  return playScene(script, [script.level, second ?? script.level], play);
+  return buildScene(script, [script.level, second ?? script.level], play);
 }
 
 const frameOf = (scene: Scene, event = scene.event) =>
@@ -139,7 +139,7 @@ test('a lecture that tells the answer masks nothing before it', async () => {
 
 test('a write leaves from the last function of its run, and a fetch from no function', async () => {
   const lines = ['init x=1', 'ann.f@A put y=2', 'ann.g@B get x'];
-  const { messages } = frameOf(await playScene(wholeScript(lines, 'lww'), ['lww'], play));
+  const { messages } = frameOf(await buildScene(wholeScript(lines, 'lww'), ['lww'], play));
   expect(messages.map(({ key, to, card }) => [key, to, card])).toEqual([
     ['x', 'cache', undefined],
     ['y', 'store', 'Ann.g@B'],

@@ -2,7 +2,7 @@
 import type { ConsistencyLevel } from '@stormglass/core';
 import { useEffect, useState } from 'react';
 import { play } from '../engine/engine-client.ts';
-import { type Scene, playScene } from './scene.ts';
+import { type Scene, buildScene } from './scene.ts';
 import { hasNamedPicture, type Script } from './script.ts';
 
 /** The reader's choices. Without them: the last event, and the levels of the script. */
@@ -38,7 +38,7 @@ export const showsCut = (script: Script, view: View): boolean =>
   (view.show === 'cut' || (script.opensCut === true && view.show !== 'caches'));
 
 export const playScene = (script: Script, view: View): Promise<Scene> =>
-  playScene(script, levelsOf(script, view), play);
+  buildScene(script, levelsOf(script, view), play);
 
 interface Played {
   readonly scene?: Scene;
