@@ -509,7 +509,7 @@ test('a compressed body is unpacked within the limit, and other labels are passe
   for (const broken of [json, gzipSync(json).subarray(0, 15)])
     expect(await send('gzip', broken)).toMatchObject({
       status: 400,
-      detail: expect.stringContaining('not gzip'),
+      detail: expect.stringContaining('Content-Encoding, gzip'),
     });
   expect(await send('gzip', gzipSync(Buffer.alloc(17 << 20)))).toMatchObject({ status: 413 });
   expect(await send('compress', json)).toMatchObject({ status: 415 });
