@@ -99,7 +99,7 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
 
       expect(await f.result({ of: 'qty', qty: 2.5 })).toBe('2.5');
       expect(f.lines).toEqual([
-        expect.stringMatching(/^warn .*qty has received float in place of int/u),
+        expect.stringMatching(/^warn .*qty received float in place of int/u),
       ]);
     },
   );
@@ -122,8 +122,8 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
     for (const [of, value, text] of given)
       expect(await f.result({ of, [of]: value }, { isOfEndpoint: true }), of).toBe(text);
     expect(f.lines).toEqual([
-      expect.stringMatching(/^warn .*at has received str in place of datetime.*@stormglass.typed/u),
-      expect.stringMatching(/^warn .*order has received dict in place of Order/u),
+      expect.stringMatching(/^warn .*at received str in place of datetime.*@stormglass.typed/u),
+      expect.stringMatching(/^warn .*order received dict in place of Order/u),
     ]);
   });
 
