@@ -2,6 +2,7 @@
  * A folder's definitions, and those that one search needs. Each function is built when a search first needs
  * it, so that neither a slow build nor a Python function elsewhere in the folder is in the way.
  */
+import { stripTypeScriptTypes } from 'node:module';
 import { posix } from 'node:path';
 import type { bundleBody, DagBody } from '@stormglass/contract';
 import { type RunTarget, whyUnplayable } from '@stormglass/contract/lab';
@@ -24,6 +25,22 @@ export interface KeyTrigger {
 export interface FailureTrigger {
   readonly name: string;
   readonly failure: { readonly function?: string | undefined; readonly dag?: string | undefined };
+}
+
+const defineInLab = (built: BuiltFunction) =>
+  defineFunction({ ...labFunctionOf(built), version: 1 });
+
+/**
+ * Erases the types with the server's parser, which keeps every line and column. The Lab's own parser rejects
+ * some valid TypeScript, such as `a ? (a) : b => b`. Returns `undefined` if erasing is not enough.
+ */
+function withoutTypes(built: BuiltFunction): BuiltFunction | undefined {
+  if (built.language !== 'typescript') return undefined;
+  try {
+    return { ...built, language: 'javascript', source: stripTypeScriptTypes(built.source) };
+  } catch {
+    return undefined;
+  }
 }
 
 export class Folder {
@@ -59,9 +76,11 @@ export class Folder {
     const built = await building;
     if (!built.ok) throw new Refusal({ ...built.failure, function: body.name });
     // The Lab has a parser of its own. Inside the isolate, its error could not name the folder's file.
-    const defined = defineFunction({ ...labFunctionOf(built.value), version: 1 });
-    if (!defined.ok) throw new Refusal({ ...defined.failure, function: body.name });
-    return built.value;
+    const defined = defineInLab(built.value);
+    if (defined.ok) return built.value;
+    const stripped = withoutTypes(built.value);
+    if (stripped !== undefined && defineInLab(stripped).ok) return stripped;
+    throw new Refusal({ ...defined.failure, function: body.name });
   }
 
   pathsOf(functions: readonly Pick<BundledFunction, 'name' | 'files'>[]): SourcePaths {

@@ -361,6 +361,10 @@ test.for<readonly [string, Files]>([
     },
   ],
   [
+    'a conditional that looks like an arrow function with a return type',
+    { 'functions/f.ts': `const pick = (a: number) => a ? (a) : b => b;\n${fn(LOSES)}` },
+  ],
+  [
     'JSX',
     {
       'stormglass.json': { functions: { f: { main: 'src/f.tsx' } } },
@@ -576,7 +580,6 @@ describe('a refusal', () => {
   const shop = folderOf({
     'functions/buy.js': BUY,
     'functions/broken.js': 'export default () => {\n  return (;\n}',
-    'functions/ambiguous.ts': 'export default (a = 1) =>\n  a ? (a) : b => b;',
     'functions/train.py': 'def main(): pass',
     'functions/spin.js': fn('for (;;);'),
     'dags/order.json': { nodes: [{ id: 'take', function: 'buy' }] },
@@ -592,7 +595,6 @@ describe('a refusal', () => {
     [['dags/order.json'], 'write dags/order'],
     [[...TEA, '--level', 'strict'], 'takes one of lww'],
     [[...TEA, '--budget', 'more'], 'from 1 to 100'],
-    [['ambiguous'], 'functions/ambiguous.ts:2:'],
     [[...TEA, '--allow', 'all'], 'takes some of'],
     [[...TEA, '--key', 'name=Ada'], 'A string needs quotes'],
     [[...TEA, '--save', 'dags/order.json'], 'replaces only a saved test'],
