@@ -13,6 +13,7 @@ import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
 import { isAppending } from '../workload/appending-functions.ts';
 import { OF_CALLS } from './check-flows.ts';
 import type { Violation } from './violation.ts';
+import { BACKLOG_WAIT_US } from './check-chats.ts';
 
 /**
  * After the end of a fault, a single server may need the timeout of an attempt and then that of a request to
@@ -23,8 +24,6 @@ const RECOVERY_MS = { single: 8_000, machines: 12_000 };
 const PROBE_MS_MAX = 5_000;
 /** Slow messages alone may use up a timeout below this. */
 const SHORT_TIMEOUT_MS = 1_000;
-/** How long a resume by name waits for the starts that were committed before it. */
-const BACKLOG_WAIT_US = 3_000_000;
 /** A controller that works through a backlog saves at least this often. */
 const BACKLOG_GAP_US_MAX = 1_000_000;
 
