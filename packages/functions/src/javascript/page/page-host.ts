@@ -11,6 +11,7 @@ import type {
   Outcome,
   Random,
 } from '@stormglass/runtime';
+import { startTime } from '../bridge/host.ts';
 import { compileFunction, type LoadedFunction } from './compile-module.ts';
 import { type Enqueue, PageCall } from './page-call.ts';
 import { simulatedGlobals } from './simulated-globals.ts';
@@ -48,6 +49,8 @@ export class PageHost implements FunctionHost {
   constructor(options: PageHostOptions, enqueue: Enqueue) {
     this.#options = options;
     this.#enqueue = enqueue;
+    // The flag is shared with other hosts in the process, which set it and never clear it.
+    startTime.wasRead = false;
   }
 
   readonly start = (call: FunctionCall, listener: CallListener): void => {
