@@ -77,6 +77,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     sdk.getFunction,
     sdk.getDag,
     sdk.getDagTraffic,
+    sdk.getFunctionTraffic,
     sdk.listFunctionVersions,
     sdk.listDagVersions,
     sdk.invokeFunction,
@@ -89,6 +90,7 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
   await sdk.putTrigger(client, 't', { dag: 'f', http: { method: 'POST', path: '/t' } });
   await sdk.listTriggers(client);
   await sdk.getTraffic(client);
+  await sdk.getFunctionUsage(client);
   const apiKey = await sdk.unwrap(sdk.createApiKey(client, { triggers: ['t'], functions: ['f'] }));
   await sdk.listApiKeys(client);
   await sdk.createToken(client, { name: 'ci', role: 'deploy' });

@@ -183,7 +183,7 @@ export {
   takeCopy,
 } from './routes/spaces.ts';
 export { getFunctionUsage } from './routes/function-usage.ts';
-export { getTraffic } from './routes/traffic.ts';
+export { getFunctionTraffic, getTraffic } from './routes/traffic.ts';
 export { deleteTrigger, getTrigger, listTriggers, putTrigger } from './routes/triggers.ts';
 export { Session, type SessionOptions } from './session.ts';
 export type {
