@@ -32,7 +32,7 @@ const RELEASED: Readonly<Partial<Record<BlockCode, readonly string[]>>> = {
   request: ['129d2tq11q', '5y109t5bg', '23azo9wws0'],
   'plain-request': ['1845x3ofoo', '25ocbyzuxa', '1yneoootr6'],
   receive: ['24qatpo11t'],
-  'checked-receive': ['21rspwthv6', 'ky8tbwugx'],
+  'checked-receive': ['1kk1fsak5y', 'ky8tbwugx'],
   'form-get': ['2q8q4d7lnf', '1a6i1qwnr8'],
   'form-put': ['jsdruzl1b', '2qeo60xff2'],
   'form-merge': ['14izq0q7w8'],

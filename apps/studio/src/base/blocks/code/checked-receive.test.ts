@@ -3,9 +3,13 @@ import receive from './checked-receive.ts';
 
 const [ID, DIGITS] = [17_841_405_822_304_914, '17841405822304914'];
 const ODD = '9007199254740993';
+const ROUND = '100000000000000000000000';
 
 test.each([
   [{ id: ID, mass: 1e20 }, `{"id": ${DIGITS}, "mass": 1e20}`, { id: DIGITS, mass: 1e20 }],
+  // From 1e21 on, JavaScript prints a number with an exponent.
+  [{ id: 1e23, mass: 6e24 }, `{"id": ${ROUND}, "mass": 6e24}`, { id: ROUND, mass: 6e24 }],
+  [{ id: -1.5e23 }, `{"id": -15${ROUND.slice(2)}}`, { id: `-15${ROUND.slice(2)}` }],
   // The server has already made a string of an id that no number can hold.
   [{ id: ODD, mass: 1e20 }, `{"id": ${ODD}, "mass": 1e20}`, { id: ODD, mass: 1e20 }],
   // A retry has changed the id to its neighbour, which is the same number.

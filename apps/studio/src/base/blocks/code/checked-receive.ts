@@ -42,12 +42,18 @@ function bodyWithLongIds({ body, text }: Received): unknown {
   try {
     // Only the text shows whether a number had an exponent. A retry may have changed the body alone.
     const sent = parseWithLongIds(String(text).trim());
-    if (JSON.stringify(withLongIds(sent)) === JSON.stringify(withLongIds(body))) return sent;
+    if (JSON.stringify(sent, inDigits) === JSON.stringify(body, inDigits)) return sent;
   } catch {
     // A call through the API has no text.
   }
   return withLongIds(body);
 }
+
+// Writes a long number as all of its digits, so that 1e23 equals the same id as a string.
+const inDigits = (_name: string, value: unknown): unknown =>
+  typeof value === 'number' && hasLongNumber(value)
+    ? value.toLocaleString('en', { useGrouping: false })
+    : value;
 
 const isNested = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
