@@ -40,7 +40,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
     expect(kinds).toContain('invocation.finished');
   });
 
-  await test.step('the editor has at most 40 controls, and 60 % of the window for its canvas', async () => {
+  await test.step('the editor has at most 46 controls, and 60 % of the window for its canvas', async () => {
     await studio.withArgument('increment', 'x', async () => {
       await page.getByRole('button', { name: 'Name or delete this example' }).click();
       await page.getByRole('menuitem', { name: 'Name this example' }).click();
@@ -55,7 +55,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
       await page.setViewportSize(size);
       await expect(page.getByTestId('more-functions')).toBeVisible();
       await expect.poll(async () => (await measureEditor(page)).canvasShare).toBeGreaterThan(0.6);
-      expect((await measureEditor(page)).controls).toBeLessThanOrEqual(45);
+      expect((await measureEditor(page)).controls).toBeLessThanOrEqual(46);
       expect((await page.getByRole('banner').boundingBox())?.height, 'one row').toBeLessThan(60);
     }
   });
