@@ -12,7 +12,8 @@ import { LocalCommand } from './local-command.ts';
 import { withoutPostgres } from './test-engine.ts';
 
 const PLAYWRIGHT = createRequire(import.meta.url).resolve('@playwright/test/cli');
-const E2E = join(import.meta.dirname, '..');
+/** The folder is named, so that `--changed` counts the helpers of the specs that run here as inputs. */
+const E2E = join(import.meta.dirname, '../../e2e');
 
 const specOf = (name: string): string => `${name}.spec.ts`;
 

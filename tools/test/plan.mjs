@@ -50,6 +50,13 @@ const commonInputs = (checkout) =>
     (file) => /^(?:[^/]+(?<!\.md)|tools\/test\/.*)$/u.test(file) && !isTestFile(file),
   );
 
+/**
+ * A module of the end-to-end tests is an input only of the tests that import it. Otherwise a fix to one
+ * story's driver would rerun every contract test. Programs, the configuration and recorded data are found
+ * without an import, so they remain inputs of all.
+ */
+const END_TO_END_MODULE = /^e2e\/.*(?<!-main|\.config)\.ts$/u;
+
 /** @param {Checkout} checkout */
 function testDigests(checkout) {
   /** @type {Map<string, string>} */
@@ -60,7 +67,7 @@ function testDigests(checkout) {
     const sources = checkout
       .withDependencies(folders)
       .flatMap((folder) => checkout.below(folder))
-      .filter((file) => !isTestFile(file));
+      .filter((file) => !isTestFile(file) && !END_TO_END_MODULE.test(file));
     return checkout.digestOf([...commonInputs(checkout), ...checkout.withNamedFiles(sources)]);
   };
   /** @param {string} file @param {readonly string[]} folders */

@@ -170,6 +170,23 @@ test('the release suite resumes with what a fix can affect, until everything has
   expect(unpassed()).toEqual([]);
 });
 
+test('a change to an end-to-end helper reruns only the tests that use it', () => {
+  const { root, write } = smallCheckout();
+  const [used, indirect, data] = ['e2e/drivers/a.ts', 'e2e/drivers/b.ts', 'e2e/contract/a.tar.gz'];
+  write(LONG_STORY, "import '../drivers/a.ts';");
+  write(used, "import './b.ts';");
+  const args = ['--long', '--all', 'e2e'];
+  const rerunAfter = (file: string) => {
+    const stamps = new Map(partsOf(root, args).map(({ id, digest }) => [id, digest]));
+    write(file, 'changed');
+    return namesOf(partsOf(root, args, stamps));
+  };
+  expect(rerunAfter(indirect)).toEqual([LONG_STORY]);
+  expect(rerunAfter('e2e/soak/release/known-changes.ts')).toEqual([]);
+  for (const file of [data, 'e2e/playwright.config.ts', 'e2e/cluster/namespace-main.ts'])
+    expect(rerunAfter(file), file).toEqual([LONG_CONTRACT, CONTRACT, LONG_STORY]);
+});
+
 test('what passed in one suite has not passed in the other', () => {
   const { root } = smallCheckout();
   const stamps = new Map(partsOf(root, []).map(({ id, digest }) => [id, digest]));
