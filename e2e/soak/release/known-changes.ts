@@ -10,4 +10,18 @@ interface KnownChange extends Replacement {
   readonly documented: string;
 }
 
-export const KNOWN_CHANGES: readonly KnownChange[] = [];
+export const KNOWN_CHANGES: readonly KnownChange[] = [
+  {
+    // The test expects the release's client to know each route of the server.
+    file: 'e2e/contract/client.long.spec.ts',
+    was: '// The option `space` adds the prefix to the same calls.',
+    now: String.raw`if (/\/functions\/\{name\}\/traffic$|\/usage\/functions$/u.test(path)) continue;`,
+    documented: '`/openapi.json` has two more',
+  },
+  {
+    file: 'e2e/contract/command-line.long.spec.ts',
+    was: 'A cancellation waits',
+    now: 'The cancellation is delayed',
+    documented: 'Many messages were reworded',
+  },
+];
