@@ -10,6 +10,8 @@ interface KnownChange extends Replacement {
   readonly documented: string;
 }
 
+const REWORDED = 'Many messages were reworded';
+
 export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     // The test expects the release's client to know each route of the server.
@@ -22,6 +24,19 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     file: 'e2e/contract/command-line.long.spec.ts',
     was: 'A cancellation waits',
     now: 'The cancellation is delayed',
-    documented: 'Many messages were reworded',
+    documented: REWORDED,
+  },
+  {
+    file: 'e2e/contract/python/files.ts',
+    was: 'another SHA-256',
+    now: 'does not match the SHA-256',
+    documented: REWORDED,
+  },
+  {
+    // The test follows this guide, and compares what each command prints with the page.
+    file: 'docs/guides/queries.md',
+    was: 'Without one, rows',
+    now: 'Without that value, rows',
+    documented: REWORDED,
   },
 ];
