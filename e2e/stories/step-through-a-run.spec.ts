@@ -79,7 +79,7 @@ coldTest('two concurrent writes are seen in Edit and in Step', async ({ page, st
     await expect(page).not.toHaveURL(/a=/u);
     await page.getByTestId('step-node-laptop').click({ modifiers: ['Shift'] });
     await expect(panel(page)).toContainText(
-      /Neither knows the other.*Concurrent\. A is ahead in w\d, and B in w\d/u,
+      /Neither knows the other.*Concurrent A is ahead in w\d, and B in w\d/u,
     );
     await expect(page).toHaveURL(/a=\d+&b=\d+/u);
     await page.reload();
