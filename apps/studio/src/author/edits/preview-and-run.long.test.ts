@@ -61,7 +61,7 @@ async function ended(id: string) {
 
 const sorted = (all: readonly unknown[]) => all.map((one) => JSON.stringify(one)).toSorted();
 
-test('a run does what its preview has shown', { timeout: 240_000 }, async () => {
+test('a run does what its preview has shown', async () => {
   const seen = {
     drawings: 0,
     succeeded: 0,
@@ -90,6 +90,7 @@ test('a run does what its preview has shown', { timeout: 240_000 }, async () => 
       // The editor would neither run nor publish these, or says that it cannot tell.
       fc.pre(
         drawer.faults.every((fault) => fault.endsWith('outcome')) &&
+          running.every(([, { error }]) => error?.mayShowAtCommit !== true) &&
           !hasUnknown(running.map(([, card]) => [card.operations, card.error ? 0 : card.result])),
       );
 

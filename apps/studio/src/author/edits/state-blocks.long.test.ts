@@ -11,6 +11,7 @@ import { allLevels } from '@stormglass/core';
 import { beforeAll, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
 import { toDagBody } from '../../base/document/document.ts';
+import { exampleWordsOf } from '../example/example-words.ts';
 import { startRecordingService } from '../library/testkit/recording-service.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer, FUNCTIONS } from './testkit/drawer.ts';
@@ -109,6 +110,41 @@ test('a key of another kind fails the merge itself, so that its Failed line is t
   );
   expect((await (await publish('mismatch', drawer))(1)).status).toBe(418);
   expect(await valueOf('plain')).toBe(2);
+});
+
+test('a put on a key of another kind may fail only at the commit, and the preview says so', async () => {
+  await api.putFunction(
+    'tally',
+    "export default (cloud) => cloud.merge('tally', cloud.lattice.counter(1))",
+  );
+  await api.invokeFunction('tally');
+  const drawer = new Drawer();
+  drawer.add('reset', { block: 'put', key: 'tally', value: 0 });
+  drawer.add(
+    'mail',
+    { block: 'request', method: 'POST', url: `http://${host}/`, body: N },
+    'reset',
+  );
+  const preview = await drawer.play({ body: { n: 1 } }, { kindOf: () => 'counter' });
+  // Whether the request is sent depends on which keys the worker's cache holds.
+  expect(preview.cards.get('mail').way).toBe('maybe');
+  expect(exampleWordsOf(drawer.sketch, preview)).toMatchObject({
+    failing: 'reset',
+    rest: expect.stringContaining('only at its commit'),
+  });
+  expect((await (await publish('late-mismatch', drawer))(1)).status).toBe(500);
+  expect(await valueOf('tally')).toBe(1);
+});
+
+test('a For each that continues after failures cannot count on catching such a put', async () => {
+  const [drawer, box] = [new Drawer(), { kind: 'box', box: 'all' }];
+  drawer.add('all', { ...BLANK_FORMS.each, list: ['a'] });
+  drawer.add('reset', { block: 'put', key: 'tally', value: 0 }, box);
+  drawer.add('mail', { block: 'request', method: 'POST', url: `http://${host}/`, body: 1 }, box);
+  expect(drawer.sketch.card('all').node.continueOnError).toBe(true);
+  const preview = await drawer.play({ body: {} }, { kindOf: () => 'counter' });
+  expect(preview.cards.get('mail').way).toBe('maybe');
+  expect(exampleWordsOf(drawer.sketch, preview).lead).toBe('This example fails at all.');
 });
 
 test('Find keys follows the cursor, and at its limit fails or stops', async () => {

@@ -138,7 +138,8 @@ export function exampleWordsOf(
   const isHandled = ({ outcomes }: Card, taken: ReadonlySet<string>) =>
     outcomes.some(({ id, end }) => end === undefined && taken.has(id));
   const failed = running.find(
-    ({ card, error, taken }) => error !== undefined && !isHandled(card, taken),
+    ({ card, error, taken }) =>
+      error !== undefined && (error.mayShowAtCommit === true || !isHandled(card, taken)),
   );
   if (failed?.error !== undefined)
     return {

@@ -73,8 +73,9 @@ async function playItem(
     own.push(...writesAmong(played.operations, way === 'runs'));
     const ok = form.block === 'if' ? memberAt(played.result, ['ok']) : true;
     if (form.block !== 'if') result = form.block === 'merge' ? undefined : played.result;
-    error = played.error;
-    if (error !== undefined || ok === false) way = 'skipped';
+    error ??= played.error;
+    if (played.error?.mayShowAtCommit === true) way = 'maybe';
+    else if (played.error !== undefined || ok === false) way = 'skipped';
     else if (isUnknown(ok)) way = 'maybe';
   }
   if (error === undefined && box.node.concurrency === 1) written.push(...own);
@@ -152,7 +153,8 @@ export async function playBox(
     items.push({ item, stays, isRemembered, conditions, row: played?.row ?? new Map() });
     if (played === undefined) continue;
     isSure &&= stays === true && played.isSure;
-    error ??= mayFail ? undefined : played.error && { ...played.error, at: undefined };
+    const isCaught = mayFail && played.error?.mayShowAtCommit !== true;
+    error ??= isCaught ? undefined : played.error && { ...played.error, at: undefined };
     staying.push(item);
     ends.push(played.end);
     if (claim !== undefined && played.error === undefined)

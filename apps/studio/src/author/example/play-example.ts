@@ -78,6 +78,7 @@ function waysOut(
 ): Map<DagEdge, Way> {
   // The caller gets 400, whatever follows Failed.
   if (error?.isOfCaller === true) return new Map(edges.map((edge) => [edge, 'skipped']));
+  if (error?.mayShowAtCommit === true) return new Map(edges.map((edge) => [edge, 'maybe']));
   const outcome: NodeOutcome = error
     ? { status: 'failed', failure: { type: 'function-failed', detail: error.message } }
     : {

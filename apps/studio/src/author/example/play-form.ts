@@ -39,7 +39,7 @@ import { itemsOfPage } from '../../base/blocks/kinds/request/run-pages.ts';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
 import { contributionSlotOf } from '../../base/blocks/kinds/merge/block.ts';
 import type { ExampleKeys } from './example-keys.ts';
-import { recordingStore } from './recording-store.ts';
+import { PutMismatchError, recordingStore } from './recording-store.ts';
 
 export interface PlayContext extends Pick<Scope, 'item' | 'results' | 'ofCaller'>, ExampleKeys {
   readonly startedAtMs: number;
@@ -118,6 +118,7 @@ function slotOf(form: Form, name: string): SlotPath | undefined {
 
 export function errorOf(form: Form, thrown: unknown): PreviewError {
   const { message, cause } = thrown instanceof Error ? thrown : new Error(String(thrown));
+  if (thrown instanceof PutMismatchError) return { message, at: undefined, mayShowAtCommit: true };
   return cause instanceof Error
     ? { message, at: slotOf(form, cause.message), isOfCaller: 'code' in cause }
     : { message, at: undefined };

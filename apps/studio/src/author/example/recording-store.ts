@@ -20,6 +20,9 @@ const KIND_NAMES: Readonly<Record<CapsuleKind, string>> = {
 /** Ends a block whose result depends on keys that the example does not know. */
 const unknownResult = () => new Error(UNKNOWN);
 
+/** A put does not read its key, so it notices the key's kind only if the worker's cache holds the key. */
+export class PutMismatchError extends TypeError {}
+
 export function recordingStore(keys: ExampleKeys, operations: PreviewOperation[]): StoreMethods {
   const current = () => withWrites(keys, writesAmong(operations, true));
   const read = (key: unknown) => (isUnknown(key) ? UNKNOWN : current().read(String(key)));
@@ -27,8 +30,10 @@ export function recordingStore(keys: ExampleKeys, operations: PreviewOperation[]
   function checkKind(key: unknown, kind: CapsuleKind): void {
     const held = isUnknown(key) ? undefined : current().kindOf?.(String(key));
     if (held === undefined || held === kind) return;
-    throw new TypeError(
-      `The key ${String(key)} holds ${KIND_NAMES[held]}, and cannot become ${KIND_NAMES[kind]}. Choose another key.`,
+    const message = `The key ${String(key)} holds ${KIND_NAMES[held]}, and cannot become ${KIND_NAMES[kind]}. Choose another key.`;
+    if (kind !== 'register') throw new TypeError(message);
+    throw new PutMismatchError(
+      `${message} A run may notice this only at its commit, after the later nodes have run.`,
     );
   }
 

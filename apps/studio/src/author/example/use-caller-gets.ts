@@ -24,6 +24,8 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
   if (http?.async === true) return { status: 202, reason: ' immediately' };
   if (preview.cards.get(START)?.error !== undefined)
     return { status: 400, reason: ', since this example lacks a field' };
+  if (runs.some(({ id }) => preview.cards.get(id)?.error?.mayShowAtCommit === true))
+    return { status: undefined, reason: '' };
   const stop = runs.find(
     ({ id, kind, outcomes }) =>
       kind === 'wait' ||

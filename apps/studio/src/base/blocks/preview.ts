@@ -79,6 +79,8 @@ export interface PreviewError {
   readonly at: SlotPath | undefined;
   /** That field is the request's, so an endpoint answers 400. */
   readonly isOfCaller?: boolean;
+  /** A run may not get the error in this block, and then continues until its commit fails. */
+  readonly mayShowAtCommit?: boolean;
 }
 
 export interface CardPreview {
