@@ -113,7 +113,8 @@ export default defineConfig({
     // Vitest would leave one core to itself, although it hardly computes.
     maxWorkers: '100%',
     // Five times what the longest takes in a whole run on two cores. Longer tests set their own limit.
-    testTimeout: 180_000,
+    // In the soak a property has up to a hundred times as many cases.
+    testTimeout: seeded.provide.suite === 'soak' ? 1_800_000 : 180_000,
     hookTimeout: 180_000,
   },
 });
