@@ -1,6 +1,6 @@
 // Installs the dependencies and builds the apps, each only when its inputs have changed.
 import { execFile } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { withBuildLock } from './build-lock.mjs';
@@ -191,10 +191,23 @@ export function ensureKitBuilt() {
 }
 
 /** Whether this is a checkout whose dependencies are installed, as after `npm start`. */
-export const isInstalledCheckout = () =>
+const isInstalledCheckout = () =>
   [pnpmPath, join(projectRoot, 'apps/server/node_modules/@stormglass/lab')].every((path) =>
     existsSync(path),
   );
+
+/**
+ * Whether commands build and run in this folder. In a checkout that belongs to another user, as for a
+ * service's account, they use a copy in the cache folder.
+ */
+export function runsInPlace() {
+  try {
+    accessSync(projectRoot, constants.W_OK);
+  } catch {
+    return false;
+  }
+  return isInstalledCheckout();
+}
 
 /** Builds the bundle of the Lab in a checkout that is installed. Returns false anywhere else. */
 export async function ensureLabBuilt() {

@@ -1,22 +1,14 @@
 // Decides which build of the test kit to use, and makes it if it is missing (docs/internals/adr/0018).
-import { accessSync, constants, existsSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder, copyFolderFor, isBuiltCopy } from '../package/cached-copy.mjs';
 import { packageFiles } from '../package/package-files.mjs';
 import { keepInUse } from '../package/unused-copies.mjs';
 import { projectRoot } from '../toolchain.mjs';
-import { BUILT_KIT, ensureKitBuilt, isInstalledCheckout } from '../workspace.mjs';
+import { BUILT_KIT, ensureKitBuilt, runsInPlace } from '../workspace.mjs';
 import { withBuildLock } from '../build-lock.mjs';
+import { endTogether } from '../child-process.mjs';
 import { installKit } from './install-kit.mjs';
-
-function isCheckoutWritable() {
-  try {
-    accessSync(projectRoot, constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** The kit in the user's cache folder. If the server has run, its copy has the kit already. */
 async function ensureCachedKit() {
@@ -46,7 +38,10 @@ function explainFileError(error) {
 
 /** Resolves to the path of a kit that was built from the sources of this package or checkout. */
 export async function ensureKit() {
-  if (isInstalledCheckout() && isCheckoutWritable()) await ensureKitBuilt();
-  else if (!isBuiltCopy()) return ensureCachedKit().catch(explainFileError);
+  if (runsInPlace()) {
+    // Otherwise Ctrl-C would release the lock, and leave the build's programs running.
+    endTogether({ withParent: false });
+    await ensureKitBuilt();
+  } else if (!isBuiltCopy()) return ensureCachedKit().catch(explainFileError);
   return join(projectRoot, BUILT_KIT);
 }

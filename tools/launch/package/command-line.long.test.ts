@@ -26,3 +26,16 @@ test.each([
   expect(`${String(stdout)}${String(stderr)}`).toContain(cause);
   expect(existsSync(join(cwd, 'cache/stormglass'))).toBe(false);
 });
+
+const hasBubblewrap = spawnSync('bwrap', ['--dev-bind', '/', '/', 'true']).status === 0;
+
+test.skipIf(!hasBubblewrap)('in a read-only checkout, stormglass uses a copy in the cache', () => {
+  const root = join(import.meta.dirname, '../../..');
+  // Unlike a file's mode, a read-only mount also stops root.
+  const readOnly = ['--dev-bind', '/', '/', '--ro-bind', root, root];
+  const command = [process.execPath, join(import.meta.dirname, 'stormglass.mjs'), 'backup', 'b'];
+  // The cache is read-only too, so that the command names it instead of installing for a minute.
+  const env = { ...process.env, XDG_CACHE_HOME: join(root, '.cache/read-only') };
+  const { stderr } = spawnSync('bwrap', [...readOnly, ...command], { cwd: tmpdir(), env });
+  expect(String(stderr)).toContain('cannot install itself into');
+});

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // `stormglass`: the command of the installed package. Its first start builds a copy of the package in the
 // user's cache folder, and every start runs the server from there. Those of apps/cli need no such copy,
-// except `races`; `new` and `init` need only the test kit. A checkout that is installed runs in place.
+// except `races`; `new` and `init` need only the test kit. An installed, writable checkout runs in place.
 import { join } from 'node:path';
 import { runBackupCommand } from '../backup-command.mjs';
 import { endTogether } from '../child-process.mjs';
@@ -17,7 +17,7 @@ import {
   ensureLabBuilt,
   ensureStartable,
   ensureStudioBuilt,
-  isInstalledCheckout,
+  runsInPlace,
 } from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
 import { findCommand } from '../../../apps/cli/src/commands/command-call.mjs';
@@ -36,14 +36,14 @@ import { manifest } from './package-files.mjs';
  * @param {NodeJS.WriteStream} progress takes the output of a first start
  */
 async function runnableRoot(progress) {
-  if (!isInstalledCheckout()) return ensureCopy(progress).catch(endIfUnwritable);
+  if (!runsInPlace()) return ensureCopy(progress).catch(endIfUnwritable);
   await ensureToolchain();
   await ensureStartable();
   return projectRoot;
 }
 
 /** Resolves to the server's module. A copy was built when it was installed. */
-const builtServer = async () => (isInstalledCheckout() ? ensureBothBuilt() : BUILT_SERVER);
+const builtServer = async () => (runsInPlace() ? ensureBothBuilt() : BUILT_SERVER);
 
 /** @param {readonly string[]} args */
 async function lesson(args) {
@@ -53,7 +53,7 @@ async function lesson(args) {
   // Progress goes to stderr, because programs read what `grade` prints.
   globalThis.console = new console.Console(process.stderr);
   const root = await runnableRoot(process.stderr);
-  if (args.includes('pack') && isInstalledCheckout()) await ensureStudioBuilt();
+  if (args.includes('pack') && runsInPlace()) await ensureStudioBuilt();
   return runLessonCommand(root, args, env);
 }
 
