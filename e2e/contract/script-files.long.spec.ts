@@ -9,6 +9,8 @@ import { expect, test } from '@playwright/test';
 const inPackages = (path: string): string =>
   fileURLToPath(new URL(`../../packages/${path}`, import.meta.url));
 
+const SIMULATE = fileURLToPath(new URL('../../tools/simulate/simulate-main.ts', import.meta.url));
+
 function run(command: readonly string[], content: string | Buffer) {
   const file = test.info().outputPath('saved.json');
   writeFileSync(file, content);
@@ -29,7 +31,7 @@ test('check-history', () => {
 });
 
 test('simulate --replay', () => {
-  const command = [inPackages('../tools/simulate/simulate-main.ts'), '--replay'];
+  const command = [SIMULATE, '--replay'];
   const schedule = readFileSync(
     inPackages('simulator/src/regressions/renewed-before-eviction.json'),
     'utf8',

@@ -12,12 +12,14 @@ export interface Section {
   readonly blocks: readonly CodeBlock[];
 }
 
+/** The folder is named, so that a change to a page reruns the tests that read the manual. */
+const MANUAL = new URL('../../docs/', import.meta.url);
 const HEADING = /^#+ /mu;
 const FENCED = /^```(?<language>\w*)\n(?<code>.*?)\n```$/gmsu;
 
 /** The sections of `docs/<name>.md` in their order. Each ends at the next heading of any level. */
 export function sectionsOf(name: string): readonly Section[] {
-  const page = readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), 'utf8');
+  const page = readFileSync(new URL(`${name}.md`, MANUAL), 'utf8');
   return page
     .split(HEADING)
     .slice(1)
