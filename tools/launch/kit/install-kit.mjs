@@ -23,8 +23,8 @@ const FETCH_SETTINGS = Object.fromEntries(
   ]),
 );
 const NEEDS_REGISTRY =
-  'Its first use needs npm and its registry; later uses need no network. See "Tests without a network" ' +
-  'in docs/guides/testing.md.';
+  'Its first use needs npm and its registry; later uses need no network. It takes the registry from ' +
+  'npm_config_registry or ~/.npmrc. See "Tests without a network" in the package\'s docs/guides/testing.md.';
 
 /**
  * @param {string} failure the first line of the error, if the program fails

@@ -18,7 +18,8 @@ export function locateKit() {
     encoding: 'utf8',
   });
   if (status === 0) return stdout;
-  const reason = stdout || (error?.message ?? 'Its build was interrupted.');
+  const reason =
+    stdout || (error?.message ?? 'Its build failed or was interrupted. See the output above.');
   throw new Error(`The test kit stormglass/testing could not be built. ${reason}`);
 }
 
