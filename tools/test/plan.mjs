@@ -70,11 +70,11 @@ function testDigests(checkout) {
       .filter((file) => !isTestFile(file) && !END_TO_END_MODULE.test(file));
     return checkout.digestOf([...commonInputs(checkout), ...checkout.withNamedFiles(sources)]);
   };
-  /** @param {string} file @param {readonly string[]} folders */
-  return (file, folders) => {
+  /** @param {readonly string[]} testFiles @param {readonly string[]} folders */
+  return (testFiles, folders) => {
     const shared = byFolders.get(folders.join()) ?? digestOfFolders(folders);
     byFolders.set(folders.join(), shared);
-    return `${shared} ${checkout.digestOf(checkout.withNamedFiles([file]))}`;
+    return `${shared} ${checkout.digestOf(checkout.withNamedFiles(testFiles))}`;
   };
 }
 
@@ -141,7 +141,8 @@ export function planRun(args, checkout, stamps) {
       .flatMap((file) => {
         const filter = filters.find(({ path }) => file.includes(path));
         if (isFiltered && filter === undefined) return [];
-        const digest = `${digestOfTest(file, stage.folders(file))} ${isAll}`;
+        const nested = stage.nestedTests?.(file, checkout) ?? [];
+        const digest = `${digestOfTest([file, ...nested], stage.folders(file))} ${isAll}`;
         return [{ id: `${suite} ${stage.name} ${file}`, file, digest, line: filter?.line ?? '' }];
       });
   };

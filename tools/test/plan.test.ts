@@ -187,6 +187,18 @@ test('a change to an end-to-end helper reruns only the tests that use it', () =>
     expect(rerunAfter(file), file).toEqual([LONG_CONTRACT, CONTRACT, LONG_STORY]);
 });
 
+test('a change to a quick contract test also reruns the test that runs it on a cluster', () => {
+  const { root, write } = smallCheckout();
+  const onCluster = 'e2e/contract/cluster-contract.long.spec.ts';
+  write(onCluster, '');
+  const args = ['--long', '--all', 'e2e'];
+  const stamps = new Map(partsOf(root, args).map(({ id, digest }) => [id, digest]));
+  write(LONG_CONTRACT, 'changed');
+  expect(namesOf(partsOf(root, args, stamps))).toEqual([LONG_CONTRACT]);
+  write(CONTRACT, 'changed');
+  expect(namesOf(partsOf(root, args, stamps))).toEqual([onCluster, LONG_CONTRACT, CONTRACT]);
+});
+
 test('what passed in one suite has not passed in the other', () => {
   const { root } = smallCheckout();
   const stamps = new Map(partsOf(root, []).map(({ id, digest }) => [id, digest]));

@@ -12,6 +12,8 @@
  *   to the stage
  * @property {(file: string) => readonly string[]} folders the folders on which a test file depends, with
  *   the packages that they depend on
+ * @property {(file: string, checkout: Checkout) => readonly string[]} [nestedTests] the other test files
+ *   that a test file runs, and on which its result therefore depends
  * @property {readonly import('./system-programs.mjs').Program[]} [needs] installed first, where that is
  * possible
  * @property {readonly import('./system-programs.mjs').Program[]} [needsInLong] further ones outside the quick
@@ -91,6 +93,10 @@ function foldersOfUnitFile(file) {
 
 /** End-to-end tests run the server and the commands of its packages. */
 const SERVER_SIDE = ['e2e', 'apps/cli', 'apps/server', 'tools/launch'];
+
+/** This file runs the quick contract tests again, on a cluster. */
+const CONTRACT_ON_CLUSTER = 'e2e/contract/cluster-contract.long.spec.ts';
+const QUICK_CONTRACT_TEST = /(?<!\.long)\.spec\.ts$/u;
 
 /** The story of `npm test`: the main job, on a built server and in a browser. */
 const QUICK_STORY = 'e2e/stories/build-the-weather-dag.spec.ts';
@@ -244,6 +250,10 @@ export const stages = [
     has: (file, suite) =>
       file.startsWith('e2e/contract/') && (suite === 'long' || !file.endsWith('.long.spec.ts')),
     folders: (file) => [...SERVER_SIDE, ...(file.includes('first-script') ? ['apps/studio'] : [])],
+    nestedTests: (file, checkout) =>
+      file === CONTRACT_ON_CLUSTER
+        ? checkout.below('e2e/contract').filter((each) => QUICK_CONTRACT_TEST.test(each))
+        : [],
   },
   {
     name: 'stories',
