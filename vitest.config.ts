@@ -47,11 +47,17 @@ const setupInNode = [
   join(import.meta.dirname, 'tools/test/patient-waits.ts'),
 ];
 
+/** It comes first, so that its `afterAll` runs last, when the real clocks are back. */
+const setupInSharedProcess = [
+  join(import.meta.dirname, 'tools/test/guard-shared-globals.ts'),
+  ...setupInNode,
+];
+
 function project(name: string, root: string, include: readonly string[]) {
   return {
     test: {
       ...seeded,
-      setupFiles: setupInNode,
+      setupFiles: ISOLATED.has(name) ? setupInNode : setupInSharedProcess,
       name,
       root,
       isolate: ISOLATED.has(name),

@@ -6,7 +6,6 @@ import {
   type PlayResult,
 } from '@stormglass/contract/lab';
 import { allLevels } from '@stormglass/core';
-import { testCloud } from '@stormglass/functions/testing';
 import { describe, expect, test } from 'vitest';
 import { code, experimentOf, loadTimeline } from '../testkit/lab-experiments.ts';
 import { playExperiment } from './play-experiment.ts';
@@ -43,11 +42,6 @@ describe('a play', () => {
     ).toEqual(first);
     for (const { seq, key, version, node } of first.accesses)
       expect(first.records[seq! - 1]).toMatchObject({ key, version, node });
-  });
-
-  test('does not report that it read the date because other code in the process did', async () => {
-    expect(testCloud().invocation.startedAt).toBeTypeOf('string');
-    expect((await finish(reader)).readsDate).toBeUndefined();
   });
 
   test('offers references and reads made together as one step each', async () => {
