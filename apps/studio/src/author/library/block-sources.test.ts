@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { BLOCK_CODES, blockOfSource, fingerprintOf } from '../../base/document/block-versions.ts';
 import { sourceOfCode } from './block-sources.ts';
 import { buildBlock } from './testkit/build-block.ts';
+import drawn from './testkit/dags-of-1.3.0.json' with { type: 'json' };
 import released from './testkit/released-blocks.json' with { type: 'json' };
 
 function portsOf(source: string) {
@@ -46,4 +47,11 @@ test.each(released)('$code of $release has a successor with the same ports', ({ 
   const known = blockOfSource(source);
   expect(known?.code, fingerprintOf(source)).toBe(code);
   expect(portsOf(sourceOfCode(known?.code ?? 'get'))).toEqual(portsOf(source));
+});
+
+test('the code of every block in the drawings of 1.3.0 is recorded', () => {
+  const recorded = released.map(({ lines }) => fingerprintOf(lines.join('\n')));
+  expect(Object.entries(drawn.fingerprints).filter(([, each]) => !recorded.includes(each))).toEqual(
+    [],
+  );
 });
