@@ -4,11 +4,8 @@ import { expect, test } from 'vitest';
 import { SLICE_MS } from '../../limits.ts';
 import { startScheduler } from '../../testkit/scheduler-stage.ts';
 
-function poolOfTwo(workersMax = 6) {
-  const { scheduler, stage, started, askToSend } = startScheduler(
-    Math.min(2, workersMax),
-    workersMax,
-  );
+function poolOfTwo(workersMax = 6, workers = Math.min(2, workersMax)) {
+  const { scheduler, stage, started, askToSend, added, join } = startScheduler(workers, workersMax);
   const registry = scheduler.registryOf('main');
   for (const name of ['work', 'loop', 'sending']) {
     const parameters = [{ name: 'ms', required: true }];
@@ -45,7 +42,7 @@ function poolOfTwo(workersMax = 6) {
     computes(invocation, name, worker);
     return worker;
   }
-  return { scheduler, stage, call, computes, succeed, block, started, askToSend };
+  return { scheduler, stage, call, computes, succeed, block, started, askToSend, added, join };
 }
 
 test('[POOL9] a call with different arguments than a long call is tried, and similar calls then run immediately', () => {
@@ -78,6 +75,61 @@ test('[POOL4] a function with effects gets the last free worker once it has succ
   succeed('first', 'sending');
   block('long', 'loop');
   expect(call('second', 'sending')).toMatchObject([{ sliceMs: undefined }]);
+});
+
+test.each([
+  ['the only worker', 1],
+  ['the last free worker', 2],
+])(
+  '[POOL6] the pool grows for a short call that has sent and failed, and so must stay off %s',
+  (_, workers) => {
+    const { scheduler, stage, call, block, askToSend, added, join, started } = poolOfTwo(
+      6,
+      workers,
+    );
+    call('first', 'sending');
+    askToSend('first', 1, 'sending');
+    scheduler.receive({
+      type: 'scheduler.failed',
+      invocation: 'first',
+      attempt: 1,
+      node: 'sending',
+      failure: { type: 'function-failed', detail: 'It has thrown.' },
+      time: [500, 0, 0, 0, 500, 'sending', 500],
+      participants: [],
+    });
+    if (workers === 2) block('long', 'loop');
+    expect(call('second', 'sending')).toEqual([]);
+    stage.advance(200);
+    expect(added).toHaveLength(1);
+    join('extra');
+    expect(started()).toMatchObject([{ invocation: 'second' }]);
+  },
+);
+
+test('[POOL6] the pool grows for a call that is expected to be long, although its function is mostly short', () => {
+  const { stage, call, succeed, block, added } = poolOfTwo();
+  block('long', 'work', 5_000);
+  for (let count = 0; count < 20; count += 1) {
+    call(`short ${count}`, 'work', 0);
+    succeed(`short ${count}`, 'work');
+  }
+  expect(call('same', 'work', 5_000)).toEqual([]);
+  stage.advance(200);
+  expect(added).toHaveLength(1);
+});
+
+test('[POOL6] the pool grows for a short bulk call that leaves the last free worker to small calls', () => {
+  const { scheduler, stage, call, succeed, block, added } = poolOfTwo();
+  block('long', 'loop');
+  const [worker] = call('first', 'work')[0]!.workers;
+  scheduler.receive({ type: 'scheduler.bulk', invocation: 'first', attempt: 1, worker });
+  succeed('first', 'work');
+  call('small', 'sending');
+  succeed('small', 'sending');
+  expect(call('second', 'work')).toEqual([]);
+  stage.advance(200);
+  expect(added).toHaveLength(1);
 });
 
 test('[POOL9] a long call stays off the worker of a call that has had an effect', () => {

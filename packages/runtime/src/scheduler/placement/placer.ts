@@ -81,6 +81,8 @@ export class Placer {
   readonly #fleet: Fleet;
   /** The schedule on an idle fleet, valid until the fleet changes. */
   readonly #idle = new WeakMap<Plan, { readonly revision: number; readonly schedule: Schedule }>();
+  /** The requests that had to wait, so that the last free worker stays available to other calls. */
+  readonly #keptOffLastWorker = new WeakSet<Invocation['request']>();
 
   constructor(options: PlacerOptions) {
     this.#options = options;
@@ -185,6 +187,14 @@ export class Placer {
   }
 
   /**
+   * Whether a waiting invocation was refused the only free worker. The pool has to grow for it even if its
+   * calls are short, or it would wait beside an idle worker until its timeout.
+   */
+  waitsForAnotherWorker({ request }: Invocation): boolean {
+    return this.#isLastWorkerKept && this.#keptOffLastWorker.has(request);
+  }
+
+  /**
    * The limits that apply to placement. If the pool cannot have a second worker, there is nothing to ration,
    * so the limits of `main` apply.
    */
@@ -286,13 +296,15 @@ export class Placer {
   #sharedWorkers(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
     const fleet = this.#fleet;
     // An untried function might never return, and without a time slice nothing would cut it off.
-    if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept) return undefined;
+    if (needs.hasEffects && needs.isUntried && this.#isLastWorkerKept)
+      return this.#keepOffLastWorker(request);
     const refs = refsOf(request);
     const preferred = this.#preferred(needs);
     // A bulk call leaves the last free worker unused, and waits, only while the pool is adding another
     // worker.
     if (needs.isBulk && (fleet.untaken > 1 || (fleet.isTaken && this.mayGrow))) {
       const spared = this.bulk.sparedWorker(plan);
+      if (spared !== undefined && this.#isLastWorkerKept) return this.#keepOffLastWorker(request);
       return this.#byLocality(plan, refs, { preferred, spared, paced: needs.paced });
     }
     const isIdle =
@@ -306,7 +318,7 @@ export class Placer {
   }
 
   #ownWorkers(plan: Plan, request: Invocation['request'], needs: Needs): Schedule | undefined {
-    if (this.#isLastWorkerKept) return undefined;
+    if (this.#isLastWorkerKept) return this.#keepOffLastWorker(request);
     if (needs.limits.mayShareUnsliced) {
       const among = {
         preferred: this.#preferred(needs),
@@ -346,6 +358,11 @@ export class Placer {
   /** Whether only one worker is free and must be kept for short calls. */
   get #isLastWorkerKept(): boolean {
     return this.#fleet.untaken === 1 && this.#mayHaveTwoWorkers;
+  }
+
+  /** Records the reason for {@link waitsForAnotherWorker}, and returns no schedule. */
+  #keepOffLastWorker(request: Invocation['request']): undefined {
+    this.#keptOffLastWorker.add(request);
   }
 
   /** An untried function may well use the keys of the last bulk call. */

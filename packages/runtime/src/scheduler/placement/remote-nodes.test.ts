@@ -111,6 +111,22 @@ test('Python is placed like a label, but no refusal names it as one', () => {
   ]);
 });
 
+test('[POOL6] the pool grows if the local node of a DAG must stay off the only local worker', () => {
+  const { scheduler, stage, invoke, answer, report, placed, added } = start([M2]);
+  report('w2', 'lost');
+  invoke('i1');
+  answer('w9');
+  expect(placed()).toEqual([['w1', 'w9']]);
+  scheduler.receive({
+    ...({ type: 'scheduler.restart', invocation: 'i1', attempt: 1, isCutOff: true } as const),
+    ...{ node: 'plain', reason: lostReason('long'), participants: [] },
+  });
+  stage.advance(200);
+  expect(added).toHaveLength(1);
+  report('w3', 'joined');
+  expect(placed()).toHaveLength(1);
+});
+
 test('a machine that has the labels runs the function itself', () => {
   const { invoke, asked } = start([M2], { labels: ['gpu'] });
   expect(invoke('i1')).toEqual([['w1', 'w1']]);
