@@ -55,7 +55,7 @@ function stageOfTwo() {
     if (placement !== undefined) placer.release(invocation, placement);
     return placement?.schedule.get('slow')?.worker;
   }
-  return { fleet, workerFor };
+  return { fleet, placer, opened, workerFor };
 }
 
 test('[POOL4] a long call waits if the other worker is blocked, but not if it is only suspected', () => {
@@ -65,6 +65,16 @@ test('[POOL4] a long call waits if the other worker is blocked, but not if it is
   fleet.suspect('w1', false);
   fleet.reserve('w1', reservation);
   expect(workerFor(true)).toBeUndefined();
+  expect(workerFor(false)).toBe('w2');
+});
+
+test('[POOL8] a bulk call takes the only trusted worker, because the pool adds none for a suspected one', () => {
+  const { fleet, placer, opened, workerFor } = stageOfTwo();
+  placer.bulk.onReported(opened, 'w2');
+  placer.bulk.onEnded(opened);
+  // A small call of another plan has just ended.
+  placer.bulk.onEnded({ ...opened, plan: planOfSlow() });
+  fleet.suspect('w1', true);
   expect(workerFor(false)).toBe('w2');
 });
 

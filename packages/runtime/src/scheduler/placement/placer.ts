@@ -302,9 +302,10 @@ export class Placer {
     const preferred = this.#preferred(needs);
     // A bulk call leaves the last free worker unused, and waits, only while the pool is adding another
     // worker.
-    if (needs.isBulk && (fleet.untaken > 1 || (fleet.isTaken && this.mayGrow))) {
+    const isGrowing = this.#isLastWorkerKept && fleet.isTaken && this.mayGrow;
+    if (needs.isBulk && (fleet.freeWorkers().length > 1 || isGrowing)) {
       const spared = this.bulk.sparedWorker(plan);
-      if (spared !== undefined && this.#isLastWorkerKept) return this.#keepOffLastWorker(request);
+      if (spared !== undefined && isGrowing) return this.#keepOffLastWorker(request);
       return this.#byLocality(plan, refs, { preferred, spared, paced: needs.paced });
     }
     const isIdle =
