@@ -53,7 +53,9 @@ const tooStrict = {
   'vitest/prefer-snapshot-hint': 'off',
 } as const;
 
-const purePaths = ['packages/{core,contract,checker,runtime,control,simulator,lab,lessons}/src/**'];
+const purePaths = [
+  'packages/{core,migrations,contract,checker,runtime,control,simulator,lab,lessons}/src/**',
+];
 const impurePaths = ['packages/{checker,simulator,lab,lessons}/src/commands/**'];
 const testFiles = ['**/*.test.ts', '**/*.test.tsx', '**/testkit/**', 'e2e/**', 'tools/tidy/**'];
 

@@ -34,6 +34,7 @@
 /** The folders whose tests Vitest runs in Node. */
 export const UNIT_FOLDERS = [
   'packages/core',
+  'packages/migrations',
   'packages/checker',
   'packages/runtime',
   'packages/control',

@@ -15,7 +15,7 @@ interface Rule {
 }
 
 const PURE =
-  /^packages\/(?:core|contract|client|runtime|control|checker|simulator|lab|lessons)\/src\/(?!commands)/u;
+  /^packages\/(?:core|migrations|contract|client|runtime|control|checker|simulator|lab|lessons)\/src\/(?!commands)/u;
 const ROLE = /^packages\/runtime\/src\/(storage|cache|executor|scheduler|gateway|membership)\//u;
 /** The stored format is no part of the storage role. */
 const RECORDS = /^packages\/runtime\/src\/storage\/records\//u;
@@ -44,6 +44,12 @@ const rules: readonly Rule[] = [
     says: 'the checker imports no product code, so that it shares no mistake with it',
     of: /^packages\/checker\/src\/(?!commands\/)/u,
     refuses: (target) => !target.startsWith('packages/checker/'),
+  },
+  {
+    says: "migrations import only core, so that a change of today's schemas cannot change how old data is read",
+    of: /^packages\/migrations\/src\//u,
+    refuses: (target) =>
+      target !== '@stormglass/core' && !target.startsWith('packages/migrations/'),
   },
   {
     says: 'stored records import no message or public schema, whose changes must not reach the disk',

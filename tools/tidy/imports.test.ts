@@ -77,6 +77,7 @@ test.each([
   ['packages/runtime/src/storage/records/definitions.ts', '@stormglass/contract', 'the disk'],
   ['packages/runtime/src/storage/records/definitions.ts', '../../protocol/address.ts', 'the disk'],
   ['packages/runtime/src/schemas/notes.ts', '@stormglass/contract', 'the disk'],
+  ['packages/migrations/src/index.ts', '@stormglass/contract', 'only core'],
   ['tools/launch/start.mjs', 'undici', 'only Node'],
   ['apps/cli/src/base/server.mjs', '../../../../packages/core/src/index.ts', 'only Node'],
   ['apps/studio/src/teach/join/join-main.tsx', 'zod', 'no heavy library'],

@@ -768,6 +768,9 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -1014,6 +1017,15 @@ importers:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
 
+  packages/migrations:
+    devDependencies:
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.10.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(@vitest/browser-playwright@5.1.1)(@vitest/ui@5.1.1)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
+
   packages/node:
     dependencies:
       '@stormglass/contract':
@@ -1099,6 +1111,9 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       murmurhash:
         specifier: 'catalog:'
         version: 2.0.1

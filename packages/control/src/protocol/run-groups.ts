@@ -146,11 +146,10 @@ export const passesToRetry = ({ type, cases = [] }: Concern): boolean =>
  */
 const keepsWholeRun = (
   { status }: RunRecord,
-  { type, message, cases, isAbandoned }: Concern,
+  { type, cases, isAbandoned = false }: Concern,
 ): boolean =>
   type === 'missed-resume' ||
-  (status === 'succeeded' &&
-    (cases === undefined || isMarkOfRepeat({ message, cases, isAbandoned })));
+  (status === 'succeeded' && (cases === undefined || isMarkOfRepeat({ cases, isAbandoned })));
 
 export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   const { type, host, node, message, cause, isDismissed } = concern;

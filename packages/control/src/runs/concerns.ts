@@ -139,7 +139,10 @@ export class Concerns {
    */
   maskedMarks(id: InvocationId, { marks, withdrawn, repeatedRequest: first }: Marked): Marked {
     const all =
-      marks ?? (first && [{ ...first, message: causeAt(first.host), cases: [first.host] }]);
+      marks ??
+      (first && [
+        { ...first, message: causeAt(first.host), cases: [first.host], isAbandoned: false },
+      ]);
     const hide = (text: string): string => this.masked(id, text);
     return {
       marks: all?.map((concern) => ({

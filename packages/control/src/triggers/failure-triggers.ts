@@ -354,7 +354,7 @@ export class FailureTriggers {
     const { invocation, group, count, target: failed } = untold;
     const url = `${studioUrl?.() ?? ''}/${failed.kind === 'dag' ? 'd' : 'f'}/${failed.name}/r/${invocation}`;
     const error: { readonly type?: string } = JSON.parse(untold.error);
-    const isConcern = concern.shape.type.safeParse(error.type).success;
+    const isConcern = concern.out.shape.type.safeParse(error.type).success;
     // The record of a synchronous run can be lost with its machine, and any run can be forgotten.
     const { status = isConcern ? 'unknown' : 'failed' } =
       (await runs.find(invocation).catch(ignoreRefusal)) ?? {};

@@ -15,6 +15,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: '37c906a9',
   18: '37c906a9',
   19: '37c906a9',
+  20: '37c906a9',
 };
 
 test("the schema of the history's records is that of this storage version", () => {

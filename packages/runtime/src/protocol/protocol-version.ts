@@ -5,10 +5,10 @@
  * A release supports every version since the previous release's. Anything that an older machine would misread
  * has a row in `additions.ts`. After a release, raise both numbers.
  */
-export const PROTOCOL_VERSION = 29;
+export const PROTOCOL_VERSION = 30;
 
 /** The version of the last release: the oldest that is accepted from a peer. */
-export const PROTOCOL_VERSION_MIN = 28;
+export const PROTOCOL_VERSION_MIN = 29;
 
 /** The reason to refuse a peer that announces this version, or `undefined` if the peer is accepted. */
 export function protocolMismatch(version: number): string | undefined {

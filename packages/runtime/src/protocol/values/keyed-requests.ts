@@ -4,6 +4,7 @@
  */
 import { keyOrigins, mismatchRules } from '@stormglass/core';
 import * as z from 'zod';
+import { migrateMark } from '@stormglass/migrations';
 import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
 import { givenOutcomes } from './given.ts';
 import { fetchOutcome } from './outbound.ts';
@@ -155,15 +156,18 @@ export const findings = z.object({
 export type Findings = z.infer<typeof findings>;
 
 /** The findings about one host, as shown in the run's entry in *To do*. */
-export const requestMark = z.object({
-  host: z.string(),
-  node: z.string(),
-  message: z.string(),
-  /** The ids of the findings. */
-  cases: z.array(z.string()),
-  /** The message is about a request of an abandoned attempt, try or run. Absent up to 1.3.0. */
-  isAbandoned: z.boolean().optional(),
-});
+export const requestMark = z.preprocess(
+  migrateMark,
+  z.object({
+    host: z.string(),
+    node: z.string(),
+    message: z.string(),
+    /** The ids of the findings. */
+    cases: z.array(z.string()),
+    /** The message is about a request of an abandoned attempt, try or run. */
+    isAbandoned: z.boolean(),
+  }),
+);
 export type RequestMark = z.infer<typeof requestMark>;
 
 /** Describes how a segment ended: which attempt produced its answer, and what the answer says. */

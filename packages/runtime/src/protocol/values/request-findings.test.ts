@@ -18,13 +18,3 @@ test('a stored mark distinguishes a repeated or abandoned request from one that 
   });
   expect(ofRepeats).toEqual(['moved', 'reused-key', 'after-doubt', 'unknown', 'open']);
 });
-
-test('a new mark is judged by its field, and a mark of 1.3.0 by its message', () => {
-  const finding = { kind: 'open', node: 'pay', method: 'POST', host: 'bank', id: 'a' } as const;
-  const [{ mark }] = marksOfFindings({ mismatches: [], unaccounted: [finding] }, false);
-  expect(isMarkOfRepeat({ ...mark, message: 'Other words.' })).toBe(true);
-  expect(isMarkOfRepeat({ ...mark, isAbandoned: false })).toBe(false);
-  const stored = { message: 'An earlier attempt, try or run has sent a POST', cases: ['a'] };
-  expect(isMarkOfRepeat(stored)).toBe(true);
-  expect(isMarkOfRepeat({ ...stored, message: 'The run sent a POST' })).toBe(false);
-});

@@ -17,23 +17,16 @@ const KEYLESS = ' keyless';
 export const keylessCaseOf = (segment: string): string => tagOfText(segment) + KEYLESS;
 export const isKeylessCase = (id: string): boolean => id.endsWith(KEYLESS);
 
-/** The wording used by 1.3.0. Do not update it when the messages change. */
-const ABANDONED_OPENINGS = [
-  'An earlier attempt, try or run has sent',
-  'An abandoned attempt',
-  'A fault has interrupted',
-];
 const MISMATCH_CASE = / (?:moved|reused-key|after-doubt|unknown)$/u;
 
 /**
  * Whether a run has this mark because it repeated or abandoned a request, and not only because no committed
- * call received an answer. Marks stored by 1.3.0 lack `isAbandoned`, so it is inferred from their message.
+ * call received an answer.
  */
 export const isMarkOfRepeat = ({
-  message,
   cases,
-  isAbandoned = ABANDONED_OPENINGS.some((opening) => message.startsWith(opening)),
-}: Pick<RequestMark, 'message' | 'cases' | 'isAbandoned'>): boolean =>
+  isAbandoned,
+}: Pick<RequestMark, 'cases' | 'isAbandoned'>): boolean =>
   cases.some((id) => isKeylessCase(id) || MISMATCH_CASE.test(id)) ||
   (cases.length > 0 && isAbandoned);
 

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import type { Failure, ThrownError } from '@stormglass/core';
+import { migrateMark } from '@stormglass/migrations';
 import type { FieldsOf } from '../../schemas/fields-of.ts';
 import { failureWith, type Outcome, outcomeWith } from '../../schemas/outcomes.ts';
 import { storedLevel } from './fields.ts';
@@ -34,13 +35,16 @@ export const storedOutcomes: z.ZodType<ReadonlyMap<string, Outcome>> = z.map(
 );
 
 const marks = z.array(
-  z.object({
-    host: z.string(),
-    node: z.string(),
-    message: z.string(),
-    cases: z.array(z.string()),
-    isAbandoned: z.boolean().optional(),
-  }),
+  z.preprocess(
+    migrateMark,
+    z.object({
+      host: z.string(),
+      node: z.string(),
+      message: z.string(),
+      cases: z.array(z.string()),
+      isAbandoned: z.boolean(),
+    }),
+  ),
 );
 
 export const storedAnswer = z.object({

@@ -146,8 +146,9 @@
  *    `leavesKeyFree`, and a fact `wasSuccess`. A failed run may have a record under `superseded/`, and a retry
  *    one under `retry-request/`. The end of a wait may have a `valueTag`. A mark or a concern may say
  *    `isAbandoned`. A run may say `wasAwaited`.
+ * 20: A record states the fields that `@stormglass/migrations` supplies for older records.
  */
-export const STORAGE_VERSION = 19;
+export const STORAGE_VERSION = 20;
 
 /** The oldest version whose data folders can still be opened without losing anything. */
 export const STORAGE_VERSION_MIN = 1;

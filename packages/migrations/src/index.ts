@@ -1,0 +1,1 @@
+export { migrateConcern, migrateMark } from './runs/marks.ts';
