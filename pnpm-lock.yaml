@@ -419,9 +419,6 @@ importers:
 
   apps/cli:
     devDependencies:
-      '@stormglass/contract':
-        specifier: workspace:*
-        version: link:../../packages/contract
       '@stormglass/core':
         specifier: workspace:*
         version: link:../../packages/core

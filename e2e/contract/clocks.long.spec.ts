@@ -15,10 +15,10 @@ const HOUR_MS = 3_600_000;
 const YEAR_MS = 8_760 * HOUR_MS;
 
 const isOff = async (api: ApiDriver): Promise<boolean> => {
-  const { newerConditions = [] } = (await (await fetch(`${api.url}/readyz`)).json()) as {
-    newerConditions?: { type: string }[];
+  const { conditions = [] } = (await (await fetch(`${api.url}/readyz`)).json()) as {
+    conditions?: { type: string }[];
   };
-  return newerConditions.some(({ type }) => type === 'clock-off');
+  return conditions.some(({ type }) => type === 'clock-off');
 };
 
 const once = async (api: ApiDriver): Promise<void> => {

@@ -4,7 +4,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, test } from '@playwright/test';
-import { CONTRACT_VERSION } from '@stormglass/contract';
 import { reportWait, shareCluster } from '../fixtures/cluster-fixture.ts';
 import { CountingLoad } from '../cluster/counting-load.ts';
 import { RoamingClient } from '../cluster/roaming-client.ts';
@@ -101,7 +100,7 @@ test('a controller that stops hands over while its call runs, and the call keeps
 test('a machine that is stopped while it starts hands over what it has been given', async () => {
   const { cluster } = shared();
   using stream = await RawStream.open((await cluster.controller()).url);
-  stream.subscribe({ since: stream.helloSeq, protocol: CONTRACT_VERSION });
+  stream.subscribe({ since: stream.helloSeq });
   const changes = () =>
     stream.events.map(({ change }) => String(change)).filter((one) => one.startsWith('machine-'));
   const machine = await ServerProcess.create({ env: cluster.env });

@@ -53,7 +53,6 @@ async function openShop(urlOf: () => string) {
       headers: {
         authorization: `Bearer ${token}`,
         'content-type': 'application/json',
-        'stormglass-contract': '21',
         ...headers,
       },
       body: JSON.stringify(body),
@@ -157,7 +156,7 @@ async function openShop(urlOf: () => string) {
     const frames: string[] = [];
     socket.addEventListener('message', ({ data }) => frames.push(String(data)));
     await once(socket, 'open');
-    for (const frame of [{ type: 'subscribe', since: 0, protocol: 21 }, { type: 'ping' }])
+    for (const frame of [{ type: 'subscribe', since: 0 }, { type: 'ping' }])
       socket.send(JSON.stringify(frame));
     while (!frames.some((frame) => frame.includes('"pong"'))) await once(socket, 'message');
     socket.close();

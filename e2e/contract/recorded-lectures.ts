@@ -13,8 +13,7 @@ export async function keepsItsLectures(api: ApiDriver): Promise<void> {
   const [echo] = await findRuns(api, { function: 'echo' });
   expect(await read(api, `invocations/${echo}`)).toMatchObject({ lacksArguments: false });
 
-  const headers = { 'stormglass-contract': '23' };
-  const listed = await fetch(`${api.url}/api/v1/invocations?status=suspended`, { headers });
+  const listed = await fetch(`${api.url}/api/v1/invocations?status=suspended`);
   const [{ invocation: retry }] = (await listed.json()).invocations;
   await api.http.send('POST', `/api/v1/invocations/${retry}/resume`, { node: 'ok', value: 1 });
   await api.awaitInvocation(retry);

@@ -31,7 +31,7 @@ const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
 /** The owner's requests. */
 function ownerOf({ url, http }: ApiDriver) {
-  const headers = { ...bearer(OWNER), 'stormglass-contract': '21' };
+  const headers = bearer(OWNER);
   const send = (method: sdk.Method, path: string, body?: object, more?: Record<string, string>) =>
     http.send(method, `/api/v1/${path}`, body, { ...headers, ...more });
   /** The body of a request that has to succeed. */

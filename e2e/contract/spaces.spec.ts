@@ -1,6 +1,5 @@
 // Spaces on a real cluster: nothing of one is reachable from another.
 import * as sdk from '@stormglass/client';
-import { CONTRACT_VERSION } from '@stormglass/contract';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { publishedOperations } from '../drivers/published-api.ts';
@@ -62,7 +61,7 @@ for (const home of ['main', 'ann']) {
     const owner = home === 'main' ? new ApiDriver(url, home) : await newSpace(url, home);
     const outsider = await newSpace(url, other);
     using stream = await RawStream.open(url);
-    stream.subscribe({ space: other, since: 0, protocol: CONTRACT_VERSION });
+    stream.subscribe({ space: other, since: 0 });
     const { invocation } = await fill(owner, name, 'classified', ASKING_SWAP);
     await sdk.unwrap(sdk.putIndex(owner.client, name, { prefix: name, fields: ['$value'] }));
 

@@ -1,7 +1,6 @@
 /**
  * The live stream: filters, resuming, and the refusal of invalid subscriptions.
  */
-import { CONTRACT_VERSION } from '@stormglass/contract';
 import type { DagBody } from '@stormglass/client';
 import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { RawStream } from '../drivers/raw-stream.ts';
@@ -95,7 +94,7 @@ test('since resumes without a hole and without a repetition', async ({ api, uniq
   await api.putFunction(count, COUNT);
   const stream = await RawStream.open(server.url);
   // The shared log has events that only viewers of the current version get.
-  stream.subscribe({ since: 0, protocol: CONTRACT_VERSION });
+  stream.subscribe({ since: 0 });
   const first = (await api.invokeFunction(count, { key })).invocation;
   const ended = (invocation: string) => (event: { kind: string; invocation?: string }) =>
     event.kind === 'invocation.finished' && event.invocation === invocation;
@@ -111,7 +110,7 @@ test('since resumes without a hole and without a repetition', async ({ api, uniq
   await witness.untilEvent('the end of the second', ended(missed));
   using again = await RawStream.open(server.url);
   expect(again.helloSeq).toBeGreaterThan(lastSeq);
-  again.subscribe({ since: lastSeq, protocol: CONTRACT_VERSION });
+  again.subscribe({ since: lastSeq });
   await again.untilEvent('the end of what was missed', ended(missed));
   const all = [...seen, ...again.events].map(({ seq }) => seq);
   expect(again.events[0]?.seq).toBe(lastSeq + 1);

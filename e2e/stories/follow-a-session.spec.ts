@@ -74,13 +74,9 @@ coldTest(
     expect(ended.result).toEqual(['family', 'baby']);
 
     const path = `/api/v1/invocations/${run}/trace`;
-    const refusalsWith = async (headers: Record<string, string>) => {
-      const { events } = await (await page.request.get(path, { headers })).json();
-      return events.filter(({ kind }: { kind: string }) => kind === 'cache.refused');
-    };
-    const refusals = await refusalsWith({ 'stormglass-contract': '20' });
+    const { events } = await (await page.request.get(path)).json();
+    const refusals = events.filter(({ kind }: { kind: string }) => kind === 'cache.refused');
     expect(refusals).toMatchObject([{ key: 'photo', rule: 'causal-cut/too-new', line: 4 }]);
-    expect(await refusalsWith({}), 'an early client could not read it').toEqual([]);
 
     await page.goto(`/d/look/r/${run}?t=${refusals[0].seq}&key=photo&why=1`);
     await expect(litLine(page)).toContainText('else start the run again');

@@ -113,7 +113,6 @@ const END_TO_END_OF_A_CHANGE = new Set([
     'failures',
     'python',
     'recorded-data',
-    'released-client',
     'secrets',
     'stopping',
     'waits',

@@ -7,7 +7,6 @@ import type { ApiDriver } from '../../drivers/api-driver.ts';
 import { newSpace } from '../space-requests.ts';
 import { expect, python, test, WHEELS } from './python-fixture.ts';
 
-const CURRENT = { 'stormglass-contract': '20' };
 const DEPLOY = { stormglass: 1, deploy: true, onConflict: 'replace' };
 const INC = 'def main(x):\n    return x + 1\n';
 
@@ -92,29 +91,22 @@ function bodyTests(): void {
 }
 
 function bundleTests(): void {
-  test('an earlier client sees no Python function, and its prune deletes none', async ({
-    api,
-    unique,
-  }) => {
+  test('the list, the bundle and a prune include Python functions', async ({ api, unique }) => {
     const name = unique('inc');
     await put(api, name);
-    const isListed = async (path: string, headers: Record<string, string>) => {
-      type Listed = { functions: FunctionDetail[] };
-      const { body } = await api.http.send<Listed>('GET', `/api/v1/${path}`, undefined, headers);
-      return body.functions.some((fn) => fn.name === name);
-    };
-    const earlier = { 'stormglass-contract': '19' };
     for (const path of ['functions', 'bundle']) {
-      const seen = await Promise.all([{}, earlier, CURRENT].map((one) => isListed(path, one)));
-      expect(seen, path).toEqual([false, false, true]);
+      const { body } = await api.http.send<{ functions: FunctionDetail[] }>(
+        'GET',
+        `/api/v1/${path}`,
+      );
+      expect(
+        body.functions.map((fn) => fn.name),
+        path,
+      ).toContain(name);
     }
-    const prunes = async (headers: Record<string, string>) => {
-      const bundle = { ...DEPLOY, prune: true };
-      const planned = await api.http.send('POST', '/api/v1/bundles?dryRun=true', bundle, headers);
-      expect(planned.status, JSON.stringify(planned.body)).toBe(200);
-      return JSON.stringify(planned.body).includes(name);
-    };
-    expect([await prunes(earlier), await prunes(CURRENT)]).toEqual([false, true]);
+    const bundle = { ...DEPLOY, prune: true };
+    const planned = await api.http.send('POST', '/api/v1/bundles?dryRun=true', bundle);
+    expect(planned.body).toMatchObject({ deleted: expect.arrayContaining([`functions/${name}`]) });
   });
 
   test('a deploy loads the module first, and can be rolled back', async ({ api, unique }) => {
@@ -175,7 +167,7 @@ function callerTests(): void {
     const invoked = async () => {
       const { body } = await api.http.send<{
         readonly functions: readonly { name: string; invokes?: string[] }[];
-      }>('GET', '/api/v1/functions', undefined, CURRENT);
+      }>('GET', '/api/v1/functions');
       return body.functions
         .filter(({ name }) => name === caller)
         .map(({ invokes = [] }) => invokes);

@@ -1,4 +1,3 @@
-import { CONTRACT_VERSION } from '@stormglass/contract';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
   addWorker,
@@ -51,7 +50,6 @@ test('the token and options become headers, and the key is escaped', async () =>
   expect(Object.fromEntries(requests[0]!.headers)).toMatchObject({
     authorization: 'Bearer secret',
     'if-match': '"tag"',
-    'stormglass-contract': String(CONTRACT_VERSION),
     'idempotency-key': 'once',
   });
 });

@@ -465,17 +465,8 @@ export {
   versionList,
   type VersionList,
 } from './http/versions.ts';
-export { unreleasedFieldOf, unsetSince, withNewerFields } from './http/newer-fields.ts';
-export { CONTRACT_HEADER, releasedValues } from './http/released-values.ts';
-export {
-  CONTRACT_VERSION,
-  CONTRACT_VERSION_MIN,
-  CONTRACT_VERSION_OF_SERIALIZABLE,
-  CONTRACT_VERSION_UNNAMED,
-  versionOfEvent,
-  versionOfKind,
-  isSupportedContract,
-} from './live/contract-version.ts';
+export { unreleasedFieldOf } from './http/unreleased-fields.ts';
+export { CONTRACT_VERSION } from './live/contract-version.ts';
 export {
   type CommittedWrite,
   committedWriteOf,

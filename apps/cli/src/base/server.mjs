@@ -10,9 +10,6 @@ import { CommandFailure, refused, unreachable, wrongUsage } from './command-fail
  * @typedef {import('node:http').IncomingMessage} Response
  */
 
-/** The server keeps the stored fields that are newer than this. */
-export const CONTRACT_VERSION = 24;
-
 export const URL_DEFAULT = 'http://127.0.0.1:4600';
 
 const CONNECT_MS_MAX = 10_000;
@@ -198,8 +195,6 @@ export class Server {
     const isFile = typeof body === 'object';
     const headers = {
       accept: 'application/json',
-      // The commands pass on values that they do not know, so the server may list everything.
-      'stormglass-contract': String(CONTRACT_VERSION),
       ...(body !== undefined && {
         'content-type': isFile ? 'application/octet-stream' : 'application/json',
       }),

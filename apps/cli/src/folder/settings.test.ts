@@ -1,18 +1,12 @@
 // The command line imports no package, so these tests hold its copies to their originals.
-import { CONTRACT_VERSION } from '@stormglass/contract';
 import { editions, ineffectiveDeclarations, settingNames, settingOf } from '@stormglass/core';
 import { expect, test } from 'vitest';
-import { CONTRACT_VERSION as SENT_VERSION } from '../base/server.mjs';
 import { gitRulesOf } from './git-ignores.mjs';
 import { REFUSED_FROM } from './ineffective.mjs';
 import { EDITIONS, SETTING_NAMES } from './settings.mjs';
 
 test('the settings of stormglass.json are those of a function', () => {
   expect(SETTING_NAMES).toEqual(settingNames.filter((name) => name !== 'respondWith'));
-});
-
-test('the command line names the current contract, so a deploy can remove any setting', () => {
-  expect(SENT_VERSION).toBe(CONTRACT_VERSION);
 });
 
 test('the command line knows each edition, and refuses a declaration from the edition of its row', () => {

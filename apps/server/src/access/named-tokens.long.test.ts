@@ -225,7 +225,7 @@ test('read gets no resume link, wherever a function has put it', async () => {
   ];
   const showing = async (who: typeof room.owner) => {
     const stream = await who.follow({ followsClass: false });
-    await stream.send({ type: 'subscribe', since: 0, protocol: 21 });
+    await stream.send({ type: 'subscribe', since: 0 });
     const texts = await Promise.all(paths.map(async (path) => (await who.send('GET', path)).body));
     return [...texts, JSON.stringify(stream.all('events'))].map((text) => text.includes(start));
   };

@@ -5,7 +5,7 @@
 import { compiledOnUse, type PersonDetail, type Problem } from '@stormglass/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type * as z from 'zod';
-import { addVary, refuse, sendAnswer, type HttpAnswer } from './answer.ts';
+import { refuse, sendAnswer, type HttpAnswer } from './answer.ts';
 import { type OnRun, onRunOf } from './awaited-run.ts';
 import type { BodyCodec } from './body-codec.ts';
 import type { EndpointDescription } from './endpoint-description.ts';
@@ -13,7 +13,6 @@ import { type OnClose, onCloseOf } from './on-close.ts';
 import { parseQuery, type QuerySchema } from './parse-query.ts';
 import { conditionalRead } from './preconditions.ts';
 import { schemaProblem } from './problem-document.ts';
-import { contractHeader } from './released-clients.ts';
 import { unknownInputCheck } from './unknown-input.ts';
 
 export interface EndpointInput {
@@ -146,7 +145,6 @@ export function addEndpoint(app: FastifyInstance, operation: Endpoint, codec: Bo
   const { valuePath, takesSource, takesMarkdown, ignoredFields, isCompressed } = operation;
   if (!isRouted) return;
   const unknownInputOf = unknownInputCheck(operation);
-  const variesByContract = operation.headers?.includes(contractHeader) === true;
   app.route({
     method,
     url: routerPath(path),
@@ -164,7 +162,6 @@ export function addEndpoint(app: FastifyInstance, operation: Endpoint, codec: Bo
       hasSecretBody: operation.hasSecretBody,
     },
     handler: (request, reply) => {
-      if (variesByContract) addVary(reply, contractHeader.name);
       const problem = unknownInputOf(request);
       const answer = problem === undefined ? run(request) : refuse(problem);
       const send = (value: HttpAnswer): void | Promise<void> =>

@@ -1,12 +1,7 @@
 /**
  * Sends one HTTP request. Responses are validated against the contract, and failures are values.
  */
-import {
-  CONTRACT_HEADER,
-  CONTRACT_VERSION,
-  type Problem,
-  problem as problemSchema,
-} from '@stormglass/contract';
+import { type Problem, problem as problemSchema } from '@stormglass/contract';
 import { parseWithUnknownValues, type Schema } from '../unknown-values.ts';
 import { withoutTimeLimit } from './patient-dispatcher.ts';
 import { proxyProblem } from './proxy-problem.ts';
@@ -148,7 +143,6 @@ function headersOf(request: ApiRequest<unknown>, { url, token }: ClientOptions):
   const { body, ifMatch, ifAbsent, idempotencyKey } = request;
   return new Headers({
     accept: 'application/json',
-    [CONTRACT_HEADER]: String(CONTRACT_VERSION),
     ...(body !== undefined && {
       'content-type': body instanceof Blob ? 'application/octet-stream' : 'application/json',
     }),

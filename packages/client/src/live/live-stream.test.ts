@@ -63,7 +63,6 @@ const events = (...seqs: number[]): Down => ({
 });
 const subscribeSince = (since: number) => ({
   type: 'subscribe',
-  protocol: CONTRACT_VERSION,
   since,
 });
 
@@ -198,7 +197,7 @@ test('frames, kinds and values of a later version are skipped, and the stream co
   sayEvents({ ...joined, seq: 3, change: 'moon-landed' });
   sayEvents({ ...joined, seq: 4 }, { seq: 5, at: 1, kind: 'flow.rested' });
   expect(status()).toBe('catching-up');
-  network.say({ type: 'gap', from: 6, to: 6, newer: true });
+  sayEvents({ seq: 6, at: 1, kind: 'flow.rested' });
   expect(status()).toBe('live');
   network.say(events(7));
   expect(receivedSeqs()).toEqual([2, 4, 7]);
@@ -265,7 +264,7 @@ test('a stream of some kinds replays them from a full log, and resumes after the
   });
   const greet = () =>
     say({ type: 'hello', seq: 2_001, oldest: 1_001, protocol: CONTRACT_VERSION, cluster: 'c1' });
-  const subscription = { type: 'subscribe', protocol: CONTRACT_VERSION, kinds };
+  const subscription = { type: 'subscribe', kinds };
   stream.open();
   greet();
   expect(socket().sent.at(-1)).toEqual({ ...subscription, since: 1_100 });

@@ -2,14 +2,7 @@
  * The cluster's live stream over a WebSocket. Delivers events in order and without duplicates, and
  * resumes after the last one when the connection is lost.
  */
-import {
-  type Down,
-  down,
-  CONTRACT_VERSION,
-  type EventKind,
-  type Up,
-  isSupportedContract,
-} from '@stormglass/contract';
+import { type Down, down, CONTRACT_VERSION, type EventKind, type Up } from '@stormglass/contract';
 import { retryDelayMs } from '../backoff.ts';
 import { type ClientOptions, parseJsonOrText, urlOf } from '../http/client.ts';
 import { queryText } from '../http/query.ts';
@@ -241,7 +234,6 @@ export class LiveStream {
         break;
       case 'gap':
         this.#seq = Math.max(this.#seq, message.to);
-        if (message.newer === true) break;
         this.#emit(message);
         // The stream has not caught up until the image that follows a gap has arrived.
         return;
@@ -269,7 +261,7 @@ export class LiveStream {
   }
 
   #onHello(hello: Extract<Down, { type: 'hello' }>): void {
-    if (!isSupportedContract(hello)) {
+    if (hello.protocol !== CONTRACT_VERSION) {
       this.abandon(
         `The server speaks protocol ${hello.protocol}, this client ${CONTRACT_VERSION}. ` +
           'Reload the page or update the client.',
@@ -310,7 +302,6 @@ export class LiveStream {
       this.#needsImage || (this.#seq === 0 && this.#helloSeq > FIRST_REPLAY_EVENTS_MAX);
     this.send({
       type: 'subscribe',
-      protocol: CONTRACT_VERSION,
       since: this.#seq,
       ...(kinds !== undefined && { kinds: [...kinds] }),
       ...(wantsImage && { image: true }),

@@ -177,8 +177,6 @@ export const clusterStatus = z.object({
   failedStarts: failedStarts.optional(),
   /** Absent while everything works. */
   conditions: z.array(condition).optional(),
-  /** For a request without `Stormglass-Contract`: the conditions that older clients would refuse. */
-  newerConditions: z.array(condition.extend({ type: z.string() })).optional(),
   /** Damaged records found since the start that still exist; absent if there are none. */
   damagedRecords: z.number().optional(),
   /** The budgets of each machine. In another space than `main`, only its quotas. */
@@ -247,6 +245,6 @@ export type DroppedRecords = z.infer<typeof droppedRecords>;
 
 /** The body of `/readyz`. */
 export const readiness = clusterStatus
-  .pick({ conditions: true, newerConditions: true, damagedRecords: true })
+  .pick({ conditions: true, damagedRecords: true })
   .extend({ status: z.enum(['ok', 'degraded']) });
 export type Readiness = z.infer<typeof readiness>;

@@ -14,22 +14,15 @@ const hello = z.object({
   seq: z.number(),
   /** The oldest sequence number that the log can still replay. */
   oldest: z.number(),
-  /** The newest and the oldest version of the contract that the server serves. */
+  /** The version of the live stream. Only an incompatible change raises it. */
   protocol: z.number(),
-  protocolMin: z.number().optional(),
   /** Changes with every start of the server. Sequence numbers are only valid within one start. */
   cluster: z.string(),
 });
 
 const events = z.object({ type: z.literal('events'), events: z.array(eventRecord) });
 /** These records were skipped: the viewer was too slow, or the log no longer has them. */
-const gap = z.object({
-  type: z.literal('gap'),
-  from: z.number(),
-  to: z.number(),
-  /** Instead, they are of kinds that are newer than the viewer's version. No image follows. */
-  newer: z.boolean().optional(),
-});
+const gap = z.object({ type: z.literal('gap'), from: z.number(), to: z.number() });
 /** The whole current state; follows a gap for a subscription without an invocation filter. */
 const image = z.object({ type: z.literal('image'), seq: z.number(), view: clusterView });
 /** The viewer's frame was refused; the subscription is unchanged. */

@@ -6,7 +6,6 @@ import * as z from 'zod';
 import { classUpFrames } from '../class/class-frames.ts';
 import { eventKinds } from '../events/runtime-event.ts';
 import { TRAFFIC_SECONDS_MAX, trafficKind, trafficSelection } from '../http/traffic.ts';
-import { CONTRACT_VERSION_MIN } from './contract-version.ts';
 
 const subscribe = z.strictObject({
   type: z.literal('subscribe'),
@@ -19,8 +18,8 @@ const subscribe = z.strictObject({
   since: z.number().int().min(0).optional(),
   /** Begin with an `image` of the present state in place of a replay. Not with `invocation`. */
   image: z.boolean().optional(),
-  /** The contract version that the viewer knows; by default 11. Newer kinds come only if `kinds` has them. */
-  protocol: z.number().int().min(CONTRACT_VERSION_MIN).optional(),
+  /** Accepted and ignored: every viewer gets the same events. */
+  protocol: z.number().optional(),
 });
 
 /** Requests an `ended` frame, because an untraced invocation has no event for its end. */

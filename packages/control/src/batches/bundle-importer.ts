@@ -70,12 +70,6 @@ interface ImporterDependencies extends BatchDependencies {
 
 interface ImportOptions extends DraftOptions, WriteOptions {
   readonly isDryRun: boolean;
-  /** The sender's lists and exports leave Python functions out, so its `prune` must not delete them. */
-  readonly keepsPython?: boolean | undefined;
-  /**
-   * The sender does not know about editions, so the edition of a stored definition must not block its deploy.
-   */
-  readonly onlyWarns?: boolean | undefined;
 }
 
 type Planned = Batch & { readonly answer: BundleImported };
@@ -343,11 +337,7 @@ export class BundleImporter {
       isExclusive: body.exclusive,
       takesOver: body.takeOver,
     };
-    const beyond = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
-    const mayGo = (name: string): boolean =>
-      options.keepsPython !== true ||
-      this.#deps.catalog.functions.named(name)?.language !== 'python';
-    const removed = beyond && { ...beyond, functions: beyond.functions.filter(mayGo) };
+    const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
     // Check after planning, so that no save can slip in between, and before reporting the plan's errors,
     // which a conflict may have caused.
@@ -355,8 +345,8 @@ export class BundleImporter {
     if (conflict !== undefined) return fail(conflict);
     if (!planned.ok) return planned;
     const declared = { ...drafts, indexes: body.indexes ?? [] };
-    const isStrict = isDeploy === true && options.onlyWarns !== true;
-    const refusal = isStrict ? checkIneffectiveSettings(declared, planned.value.answer) : undefined;
+    const refusal =
+      isDeploy === true ? checkIneffectiveSettings(declared, planned.value.answer) : undefined;
     if (refusal !== undefined) return fail(refusal);
     const taken = body.deploy === true && checkTakeOver(planned.value.answer, deployer);
     if (taken) return fail(taken);

@@ -1,7 +1,7 @@
 /**
  * The calls about a machine itself: its status, its workers, its process and its ports.
  */
-import { clusterStatus, refusals } from '@stormglass/contract';
+import { clusterStatus, condition, refusals } from '@stormglass/contract';
 import { functionUse } from '@stormglass/runtime';
 import * as z from 'zod';
 import { QUESTION_TIMEOUT_MS, topic } from './topic.ts';
@@ -14,7 +14,10 @@ const START_TIMEOUT_MS = 60_000;
 /** How long a machine tries to get ready for a compaction. */
 export const PREPARE_WAIT_MS = 10_000;
 
-const ownStatus = clusterStatus.omit({ version: true, machines: true, engine: true });
+const ownStatus = clusterStatus.omit({ version: true, machines: true, engine: true }).extend({
+  /** A machine that speaks protocol 29 reports some of its conditions here. */
+  newerConditions: z.array(condition.extend({ type: z.string() })).optional(),
+});
 /** One machine's part of the cluster's status. `storage` has the nodes that it holds, if they answer. */
 export type OwnStatus = z.infer<typeof ownStatus>;
 

@@ -159,11 +159,6 @@ export class Triggers {
     return this.savedBodyOf(this.withTargetName(trigger));
   }
 
-  bodyNamed(name: string): SavedBody | undefined {
-    const trigger = this.get(name);
-    return trigger && this.bodyOf(trigger);
-  }
-
   /** The trigger's body, with the target's name as stored in the record. */
   savedBodyOf(trigger: Trigger): SavedBody {
     const { target, http, schedule, key, failure, consistency, enabled } = trigger;

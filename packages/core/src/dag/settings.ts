@@ -88,10 +88,6 @@ export type SettingName = keyof FunctionSettings | keyof DagSettings;
 interface Setting {
   /** Begins the setting's line in a comparison of versions. A list has a line for each entry. */
   readonly label: string;
-  /**
-   * The contract version that added the setting. When an older client saves, the stored value is preserved.
-   */
-  readonly since: number;
   /** The order of the list's entries does not matter. */
   readonly isUnordered?: true;
   /** The list is treated as a single value, and an empty list differs from an absent one. */
@@ -99,29 +95,28 @@ interface Setting {
 }
 
 /** The settings are listed in the order in which they are exported. */
-export const settingTable: Readonly<Record<SettingName, Setting>> = {
-  edition: { label: 'edition', since: 22 },
-  runName: { label: 'run name', since: 23 },
-  objective: { label: 'objective', since: 15 },
-  onFailure: { label: 'on failure', since: 20 },
-  limits: { label: 'limit', since: 20 },
-  onMismatch: { label: 'on mismatch', since: 22 },
-  respondWith: { label: 'respond with', since: 23, isUnordered: true, isWhole: true },
-  needs: { label: 'needs', since: 15, isUnordered: true },
-  streamFetch: { label: 'stream fetch', since: 21 },
-  idempotencyKeys: { label: 'idempotency keys', since: 23 },
-  keepWarm: { label: 'keep warm', since: 21 },
-  annotations: { label: 'annotations', since: 22 },
-  locked: { label: 'locked', since: 22 },
+const settingTable: Readonly<Record<SettingName, Setting>> = {
+  edition: { label: 'edition' },
+  runName: { label: 'run name' },
+  objective: { label: 'objective' },
+  onFailure: { label: 'on failure' },
+  limits: { label: 'limit' },
+  onMismatch: { label: 'on mismatch' },
+  respondWith: { label: 'respond with', isUnordered: true, isWhole: true },
+  needs: { label: 'needs', isUnordered: true },
+  streamFetch: { label: 'stream fetch' },
+  idempotencyKeys: { label: 'idempotency keys' },
+  keepWarm: { label: 'keep warm' },
+  annotations: { label: 'annotations' },
+  locked: { label: 'locked' },
 };
 
-export const triggerSettingTable: Readonly<Record<keyof TriggerSettings, Pick<Setting, 'since'>>> =
-  {
-    edition: { since: 22 },
-    open: { since: 22 },
-    publicAddress: { since: 22 },
-    decodeCharset: { since: 22 },
-  };
+const triggerSettingTable: Readonly<Record<keyof TriggerSettings, true>> = {
+  edition: true,
+  open: true,
+  publicAddress: true,
+  decodeCharset: true,
+};
 
 /**
  * The settings that a trigger sets explicitly. An empty `open` counts, because it closes ports even without

@@ -3,7 +3,7 @@
  * server without an engine is the machine `m1`, and asks itself in the same way.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { releasedValues, type WorkerStatus } from '@stormglass/contract';
+import { type WorkerStatus } from '@stormglass/contract';
 import {
   type Calls,
   machineTopics,
@@ -104,17 +104,7 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
   };
 }
 
-/** A machine of an earlier release refuses a status with a condition that it does not know. */
-function forAnyRelease({ conditions = [], ...status }: OwnStatus): OwnStatus {
-  const { released = [], newer = [] } = Object.groupBy(conditions, ({ type }) =>
-    releasedValues.condition.some((known) => known === type) ? 'released' : 'newer',
-  );
-  return { ...status, conditions: released, newerConditions: newer };
-}
-
-export const GET_STATUS = machineCall(machineTopics.status, async (cluster, space) =>
-  forAnyRelease(await statusOfMachine(cluster, space)),
-);
+export const GET_STATUS = machineCall(machineTopics.status, statusOfMachine);
 
 export const LIST_WORKERS = machineCall(machineTopics.workers, ({ supervisor }) =>
   supervisor.workers().map(({ id }) => id),

@@ -117,13 +117,11 @@ test('the status has the workers, schedulers, storage nodes and conditions of al
     conditions: [{ detail: 'Add one.' }, { detail: 'm2: No memory.' }],
   });
 
-  // A machine of an earlier release may ask, and would refuse a newer type among `conditions`.
   two.m2.conditions.set('storage-backlog', 'Write less.');
-  const reported = await two.m1.machines.peers.call('m2', 'machine.status', 'main');
-  expect(reported.conditions).toHaveLength(2);
-  expect((await two.status()).newerConditions).toEqual([
-    { type: 'storage-backlog', detail: 'm2: Write less.' },
-  ]);
+  expect((await two.status()).conditions).toContainEqual({
+    type: 'storage-backlog',
+    detail: 'm2: Write less.',
+  });
 });
 
 test.each(['broken', 'hanging'] as const)(

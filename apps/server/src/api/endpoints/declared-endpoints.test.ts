@@ -182,13 +182,7 @@ test('an endpoint with async queues what its limit would refuse, and runs each d
   expect((await deliver()).json).toMatchObject({ type: 'missing-argument' });
 });
 
-test('async is refused beside stream, and an older client’s save keeps both declarations', async () => {
+test('async is refused beside stream', async () => {
   await using shop = await startShop();
   await expect(shop.trigger('ship', { async: true, stream: true })).rejects.toThrow('either');
-  await shop.trigger('ship', { async: true, rollbackOn4xx: true });
-  const body = { function: 'ship', http: { method: 'POST', path: '/new' } };
-  const saved = await shop.send('PUT', '/api/v1/triggers/ship', body, {
-    'stormglass-contract': '20',
-  });
-  expect(saved.json().http).toMatchObject({ path: '/new', async: true, rollbackOn4xx: true });
 });

@@ -196,26 +196,12 @@ test('an idempotency key is found behind brackets, and a request without one is 
   ]);
 });
 
-test('an unknown edition is refused, and an older client neither sees one in a bundle nor drops it', async () => {
+test('an unknown edition is refused', async () => {
   await using shop = await start();
   const source = 'export default () => 1';
   expect(
     (await shop.send('PUT', '/api/v1/functions/a', { source, edition: 2031 })).statusCode,
   ).toBe(400);
   await shop.define('a', '() => 1', { edition });
-  await shop.put('/dags/d', { nodes: [{ id: 'a', function: 'a' }], edition });
-  await shop.put('/triggers/t', { function: 'a', failure: { dag: 'd' }, edition });
-  const older = { 'stormglass-contract': '21' };
-  const bundle = (await shop.send('GET', '/api/v1/bundle', undefined, older)).json();
-  expect(JSON.stringify(bundle)).not.toContain('edition');
-  const saved = await shop.send(
-    'POST',
-    '/api/v1/bundles',
-    { ...bundle, onConflict: 'replace' },
-    older,
-  );
-  expect(saved.json().unchanged).toEqual(['functions/a', 'dags/d', 'triggers/t']);
-  await shop.send('PUT', '/api/v1/triggers/t', { function: 'a' }, { 'stormglass-contract': '20' });
-  expect(await shop.get('triggers/t')).toMatchObject({ failure: { dag: 'd' }, edition });
   expect(await shop.define('a', '() => 1', { edition: null })).not.toHaveProperty('edition');
 });

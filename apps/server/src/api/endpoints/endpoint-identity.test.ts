@@ -89,13 +89,6 @@ test('with rollbackOn5xx a server error commits nothing, and without it the log 
     expect.stringContaining('rollbackOn5xx'),
   ]);
   expect((await get('keys/count')).value).toBe(3);
-
-  const { rollbackOn5xx: _unknown, ...http } = (await get('triggers/hook')).http;
-  const save = async (headers?) =>
-    (await server.send('PUT', '/api/v1/triggers/hook', { function: 'hook', http }, headers)).json()
-      .http;
-  expect(await save({ 'stormglass-contract': '19' })).toHaveProperty('rollbackOn5xx', true);
-  expect(await save()).toEqual(http);
 });
 
 test('a request that has waited behind a refused one runs itself', async () => {

@@ -114,15 +114,8 @@ test.each(['missing', 'keep'])('%s, which is not a sink, is refused', async (nam
   await expect(shop.put('/dags/hook', dag)).rejects.toThrow(`names ${name}, which is not a sink`);
 });
 
-test('an empty list is exported, and an older client’s save keeps what still fits', async () => {
-  await using shop = await start({ nodes: [KEEP, node('a', 200)], respondWith: ['a'] });
-  const saved = await shop.send(
-    'PUT',
-    '/api/v1/dags/hook',
-    { nodes: [KEEP] },
-    { 'stormglass-contract': '22' },
-  );
-  expect(saved.json().respondWith).toEqual([]);
+test('an empty list is exported, and a save without the list removes it', async () => {
+  await using shop = await start({ nodes: [KEEP, node('a', 200)], respondWith: [] });
   expect((await shop.get('bundle')).dags).toMatchObject([{ respondWith: [] }, { respondWith: [] }]);
   expect(await shop.put('/dags/hook', { nodes: [KEEP] })).not.toHaveProperty('respondWith');
 });

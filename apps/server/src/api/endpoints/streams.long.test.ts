@@ -205,14 +205,6 @@ test('a DAG with a wait or several sinks cannot stream, whichever is saved last'
     dags: [{ name: 'd', nodes: [a, b], edges: [] }],
   };
   expect((await server.send('POST', '/api/v1/bundles', bundle)).body).toContain('several sinks');
-  // A released client drops the field from what it has read.
-  const { stream: _unknown, ...http } = (await server.get('triggers/t')).http;
-  await server.send(
-    'PUT',
-    '/api/v1/triggers/t',
-    { dag: 'd', http },
-    { 'stormglass-contract': '19' },
-  );
   expect(await text((await openStream(`${base}/t`)).response)).toBe(`data: 1\n\n${END}`);
 });
 

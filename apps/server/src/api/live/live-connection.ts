@@ -7,7 +7,6 @@ import {
   type PersonDetail,
   type Problem,
   CONTRACT_VERSION,
-  CONTRACT_VERSION_MIN,
   up,
   type Up,
 } from '@stormglass/contract';
@@ -120,7 +119,6 @@ class LiveConnection {
       JSON.stringify({
         ...hello,
         protocol: CONTRACT_VERSION,
-        protocolMin: CONTRACT_VERSION_MIN,
         cluster,
       }),
     );

@@ -66,7 +66,6 @@ test('says hello, then sends the events of what runs, numbered without holes', a
     seq: 3,
     oldest: 1,
     protocol: CONTRACT_VERSION,
-    protocolMin: 4,
   });
   viewer.say({ type: 'subscribe', since: 3 });
   const { invocation } = (await server.send('POST', path, body)).json();

@@ -73,51 +73,16 @@ test('filters by invocation and by kind', () => {
   expect(subscribe({ invocation: 'nobody' }, 0)()).toBeUndefined();
 });
 
-test('kinds newer than the viewer are gaps without an image, unless it asks for them by name', () => {
-  const { log, subscribe } = makeLog(100);
-  const snapshot = { workers: 1, computing: 0, waiting: 0, needed: 1 };
-  const plan: RuntimeEvent = { kind: 'plan.made', actions: [], unmet: [], snapshot };
-  for (const event of [joined('w1'), plan, plan, line('i', 'a'), plan])
-    log.append(logEntry(1, event));
-  // Version 5 added `plan.made`.
-  const next = subscribe({ protocol: 4 }, 0);
-  expect([next(), next(), next(), next(), next(), next()]).toMatchObject([
-    { type: 'events', events: [{ seq: 1 }] },
-    { type: 'gap', from: 2, to: 3, newer: true },
-    { type: 'events', events: [{ seq: 4 }] },
-    { type: 'gap', from: 5, to: 5, newer: true },
-    { type: 'events', events: [] },
-    undefined,
-  ]);
-  expect(seqs(subscribe({ protocol: 4, kinds: ['plan.made'] }, 0)())).toEqual([2, 3, 5]);
-  expect(seqs(subscribe({ protocol: 5 }, 0)())).toEqual([1, 2, 3, 4, 5]);
-});
-
-test('a change of the machines is a gap for a viewer from before clusters existed', () => {
-  const { log, subscribe } = makeLog(100);
-  const lost: RuntimeEvent = { kind: 'cluster.changed', change: 'machine-lost', id: 'm2' };
-  for (const event of [lost, joined('w1')]) log.append(logEntry(1, event));
-  const next = subscribe({ protocol: 13 }, 0);
-  expect([next(), next()]).toMatchObject([
-    { type: 'gap', from: 1, to: 1, newer: true },
-    { type: 'events', events: [{ seq: 2 }] },
-  ]);
-  expect(seqs(subscribe({ kinds: ['cluster.changed'] }, 0)())).toEqual([1, 2]);
-  expect(seqs(subscribe({ protocol: 14 }, 0)())).toEqual([1, 2]);
-});
-
-test('the start of a serializable run is a gap for an older viewer, and an image leaves it out too', () => {
+test('a viewer without a filter gets every event, and every run in an image', () => {
   const { log, subscribe } = makeLog(10);
-  for (const consistency of ['serializable', 'lww'] as const) {
-    const run = { invocation: consistency, attempt: 1, dag: 'serializable', dagVersion: 1 };
-    log.append(logEntry(0, { kind: 'invocation.started', ...run, consistency, schedule: {} }));
-  }
-  const older = subscribe({ protocol: 17 }, 0);
-  expect([older(), seqs(older())]).toEqual([{ type: 'gap', from: 1, to: 1, newer: true }, [2]]);
-  expect(seqs(subscribe({ kinds: ['invocation.started'] }, 0)())).toEqual([2]);
-  expect(seqs(subscribe({ protocol: 18 }, 0)())).toEqual([1, 2]);
-  const inImage = (protocol: number) => subscribe({ protocol }, 99)().view.invocations.length;
-  expect([inImage(17), inImage(18)]).toEqual([1, 2]);
+  const run = { invocation: 'i', attempt: 1, dag: 'd', dagVersion: 1, schedule: {} };
+  const events: RuntimeEvent[] = [
+    { kind: 'cluster.changed', change: 'machine-lost', id: 'm2' },
+    { kind: 'invocation.started', ...run, consistency: 'serializable' },
+  ];
+  for (const event of events) log.append(logEntry(0, event));
+  expect(subscribe({}, 0)()).toMatchObject({ type: 'events', events });
+  expect(subscribe({}, 99)().view.invocations).toMatchObject([{ consistency: 'serializable' }]);
 });
 
 test('a long replay comes in frames of bounded size', () => {

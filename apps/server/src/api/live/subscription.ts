@@ -1,14 +1,7 @@
 /**
  * Turns the event log into the frames for one viewer.
  */
-import {
-  CONTRACT_VERSION_OF_SERIALIZABLE,
-  CONTRACT_VERSION_UNNAMED,
-  eventKinds,
-  type Up,
-  versionOfEvent,
-  versionOfKind,
-} from '@stormglass/contract';
+import type { Up } from '@stormglass/contract';
 import type { EventHead, EventLog } from '@stormglass/control';
 import type { Image, ImageSource } from '../../adapters/cluster/cluster-image.ts';
 
@@ -19,27 +12,13 @@ const FRAME_LENGTH_MAX = 256 * 1024;
 const RECORDS_SCANNED_MAX = 8_192;
 
 type Subscribe = Omit<Extract<Up, { type: 'subscribe' }>, 'type'>;
-export type Filter = Pick<Subscribe, 'invocation' | 'kinds' | 'protocol'>;
+export type Filter = Pick<Subscribe, 'invocation' | 'kinds'>;
 
-function matcher(filter: Filter, log: EventLog): (head: EventHead, seq: number) => boolean {
-  const { invocation, kinds, protocol = CONTRACT_VERSION_UNNAMED } = filter;
-  const wanted = new Set(kinds ?? eventKinds.filter((kind) => versionOfKind[kind] <= protocol));
-  const isKnown = (seq: number): boolean => {
-    const event = log.entry(seq)?.event();
-    return event === undefined || versionOfEvent(event) <= protocol;
-  };
-  // The text is searched first, since decoding the start of every run would cost more than sending it.
-  const hasNewerLevel = (head: EventHead, seq: number): boolean =>
-    protocol < CONTRACT_VERSION_OF_SERIALIZABLE &&
-    head.kind === 'invocation.started' &&
-    log.text(seq)?.includes('"serializable"') === true &&
-    !isKnown(seq);
-  return (head, seq) =>
-    wanted.has(head.kind) &&
-    (invocation === undefined ? !hasNewerLevel(head, seq) : head.invocation === invocation) &&
-    ((head.kind !== 'cluster.changed' && head.kind !== 'plan.made') ||
-      kinds !== undefined ||
-      isKnown(seq));
+function matcher({ invocation, kinds }: Filter): (head: EventHead) => boolean {
+  const wanted = kinds && new Set(kinds);
+  return (head) =>
+    (wanted === undefined || wanted.has(head.kind)) &&
+    (invocation === undefined || head.invocation === invocation);
 }
 
 /** A viewer's filter and cursor. If the log overtakes the cursor, the viewer gets a `gap` frame. */
@@ -47,16 +26,12 @@ export class Subscription {
   readonly #log: EventLog;
   readonly #images: ImageSource;
   readonly #filter: Filter;
-  readonly #matches: (head: EventHead, seq: number) => boolean;
+  readonly #matches: (head: EventHead) => boolean;
   /** All events up to this `seq` have been sent or skipped. */
   #cursor: number;
   /** `owed` until the image is requested, `awaited` until it is ready. No events are sent meanwhile. */
   #image: 'none' | 'owed' | 'awaited' | Image = 'none';
   readonly #onImage: () => void;
-  /** Without a filter, a viewer takes a missing `seq` for a lost event, so a `gap` must take its place. */
-  readonly #isDense: boolean;
-  /** A client of version 11 does not count itself as caught up after a `gap`, until another frame comes. */
-  #isAfterNewerGap = false;
 
   /**
    * With `since`, replays the events after that number; otherwise sends only new events.
@@ -72,8 +47,7 @@ export class Subscription {
     this.#images = images;
     this.#filter = filter;
     this.#onImage = onImage;
-    this.#matches = matcher(filter, log);
-    this.#isDense = filter.invocation === undefined && filter.kinds === undefined;
+    this.#matches = matcher(filter);
     this.#cursor = since ?? log.newest;
     if (image === true && filter.invocation === undefined) this.#image = 'owed';
     if (this.#cursor > log.newest) {
@@ -115,39 +89,15 @@ export class Subscription {
     this.#image = 'none';
     const { seq, view } = image;
     this.#cursor = seq;
-    const { protocol = CONTRACT_VERSION_UNNAMED } = this.#filter;
-    const invocations = view.invocations.filter(
-      ({ consistency }) =>
-        consistency !== 'serializable' || protocol >= CONTRACT_VERSION_OF_SERIALIZABLE,
-    );
-    return JSON.stringify({ type: 'image', seq, view: { ...view, invocations } });
+    return JSON.stringify({ type: 'image', seq, view });
   }
 
   #events(): string | undefined {
     while (this.#cursor < this.#log.newest) {
-      if (this.#isNewer(this.#cursor + 1)) return this.#newerGap();
       const texts = this.#scan();
-      if (texts.length > 0) return this.#eventsFrame(texts);
+      if (texts.length > 0) return `{"type":"events","events":[${texts.join(',')}]}`;
     }
-    return this.#isAfterNewerGap ? this.#eventsFrame([]) : undefined;
-  }
-
-  #eventsFrame(texts: readonly string[]): string {
-    this.#isAfterNewerGap = false;
-    return `{"type":"events","events":[${texts.join(',')}]}`;
-  }
-
-  /** Whether a viewer without a filter is spared this event, because its version is too old. */
-  #isNewer(seq: number): boolean {
-    const head = this.#isDense ? this.#log.head(seq) : undefined;
-    return head !== undefined && !this.#matches(head, seq);
-  }
-
-  #newerGap(): string {
-    const from = this.#cursor + 1;
-    while (this.#isNewer(this.#cursor + 1)) this.#cursor += 1;
-    this.#isAfterNewerGap = true;
-    return JSON.stringify({ type: 'gap', from, to: this.#cursor, newer: true });
+    return undefined;
   }
 
   #scan(): readonly string[] {
@@ -157,11 +107,11 @@ export class Subscription {
     while (this.#cursor < end && texts.length < RECORDS_IN_FRAME_MAX && length < FRAME_LENGTH_MAX) {
       const seq = this.#cursor + 1;
       const head = this.#log.head(seq);
-      if (head !== undefined && this.#matches(head, seq)) {
+      if (head !== undefined && this.#matches(head)) {
         const text = this.#log.text(seq) ?? '';
         texts.push(text);
         length += text.length;
-      } else if (head !== undefined && this.#isDense) break;
+      }
       this.#cursor = seq;
     }
     return texts;

@@ -17,8 +17,7 @@ async function start() {
   const server = await makeTestApp({ clock });
   onTestFinished(() => server.app.close());
   const api = async (method, path: string, body?: unknown, headers = {}) => {
-    const all = { 'stormglass-contract': '21', ...headers };
-    const answer = await server.send(method, path.replace(/^(?!\/)/u, '/api/v1/'), body, all);
+    const answer = await server.send(method, path.replace(/^(?!\/)/u, '/api/v1/'), body, headers);
     expect(answer.statusCode, answer.body).toBeLessThan(300);
     return answer.json();
   };
@@ -29,7 +28,7 @@ async function start() {
 }
 
 test('a budget has its condition before it refuses, and loses it when there is room', async () => {
-  const { api, scrape, send, settled } = await start();
+  const { api, scrape, settled } = await start();
   const limits = [{ runs: 1, perMs: 86_400_000 }];
   await api('PUT', 'functions/f', { source: 'export default () => 1', limits });
   const accept = () => api('POST', 'functions/f/invocations', {}, ASYNC);
@@ -39,7 +38,6 @@ test('a budget has its condition before it refuses, and loses it when there is r
   await accept();
   const conditions = [{ type: 'nearly-full', detail: expect.stringContaining('run limit (f)') }];
   expect(await api('GET', '/readyz')).toEqual({ status: 'degraded', conditions });
-  expect((await send('GET', '/readyz')).json()).toMatchObject({ newerConditions: conditions });
   expect(await scrape()).toEqual(
     expect.arrayContaining([
       'stormglass_budget_used{budget="held"} 800',

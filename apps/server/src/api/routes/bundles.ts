@@ -33,16 +33,6 @@ import { EACH_ITEM } from '../../http/read-body.ts';
 import { valueInSlices } from '../../http/value-in-slices.ts';
 import { originalOfDag } from '../../spaces/originals.ts';
 import { scanKeys } from '../../spaces/scan-keys.ts';
-import {
-  contractHeader,
-  knowsEditions,
-  readableDeploy,
-  readableFunctions,
-  readableSettings,
-  readsIndexes,
-  readsPython,
-  withStoredFields,
-} from '../../http/released-clients.ts';
 import { loadIndexes } from './queries.ts';
 import type { ServerContext } from './server-context.ts';
 import { mayInstallPackages } from '../../access/role-needed.ts';
@@ -79,25 +69,16 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
       '`data=true` adds the keys, each with the value that a read would return. They are ' +
       'read one after the other; only a backup is a consistent snapshot.',
     query: z.object({ data: flag }),
-    headers: [contractHeader],
     hasFilters: true,
     answers: { 200: { description: 'The bundle.', schema: bundle } },
     problems: ['unavailable'],
-    handle: async ({ headers }, { data }) => {
+    handle: async (_, { data }) => {
       const { catalog, triggers, secrets } = context;
-      const indexes = readsIndexes(headers) ? await loadIndexes(context) : [];
+      const indexes = await loadIndexes(context);
       const fields = {
-        functions: streamedList(
-          byName(readableFunctions(headers, catalog.functions.all())).map((fn) =>
-            readableSettings(headers, bundledFunction(fn)),
-          ),
-        ),
-        dags: streamedList(
-          byName(catalog.dags.all()).map((one) => readableSettings(headers, bundledDag(one))),
-        ),
-        triggers: streamedList(
-          triggers.all().map((one) => readableSettings(headers, bundledTrigger(triggers, one))),
-        ),
+        functions: streamedList(byName(catalog.functions.all()).map((fn) => bundledFunction(fn))),
+        dags: streamedList(byName(catalog.dags.all()).map((one) => bundledDag(one))),
+        triggers: streamedList(triggers.all().map((one) => bundledTrigger(triggers, one))),
         indexes:
           indexes.length > 0
             ? indexes.map(({ name, prefix, fields: paths }) => ({ name, prefix, fields: paths }))
@@ -117,25 +98,20 @@ const dagBundleRoute = (context: ServerContext): Endpoint =>
     path: '/api/v1/dags/{name}/bundle',
     tag,
     summary: 'One DAG with everything that it runs, and the arguments of its newest run',
-    headers: [contractHeader],
     answers: { 200: { description: 'The bundle.', schema: bundle } },
     problems: ['dag-not-found'],
-    handle: async ({ param, headers }) => {
+    handle: async ({ param }) => {
       const found = await originalOfDag(context, param('name'), { withInvoked: true });
       if (!found.ok) return refuseFailure(found.failure);
       const { dag, subDags, functions, arguments: args = {} } = found.value;
       const secrets = secretsNamedBy(functions);
       return whole({
-        dag: readableSettings(headers, bundledDag(dag)),
+        dag: bundledDag(dag),
         dags:
           subDags.length > 0
-            ? streamedList(byName(subDags).map((one) => readableSettings(headers, bundledDag(one))))
+            ? streamedList(byName(subDags).map((one) => bundledDag(one)))
             : undefined,
-        functions: streamedList(
-          byName(readableFunctions(headers, functions)).map((fn) =>
-            readableSettings(headers, bundledFunction(fn)),
-          ),
-        ),
+        functions: streamedList(byName(functions).map((fn) => bundledFunction(fn))),
         arguments: args,
         secrets: secrets.length > 0 ? secrets : undefined,
       });
@@ -154,7 +130,7 @@ function withOwner(problem: Problem, body: unknown): Problem {
   return typeof name === 'string' ? { ...problem, [kind]: name.slice(0, 200) } : problem;
 }
 
-function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
+function importRoute({ bundles }: ServerContext): Endpoint {
   const route = bodyEndpoint({
     method: 'POST',
     tokenNeeds: 'deploy',
@@ -198,35 +174,13 @@ function importRoute({ bundles, catalog, triggers }: ServerContext): Endpoint {
       'value-too-large',
       'unavailable',
     ],
-    handle: async ({ caller, headers, rawQuery }, sent) => {
+    handle: async ({ caller, rawQuery }, body) => {
       const parsed = parseQuery(importQuery, rawQuery);
       if (!parsed.ok) return refuse(parsed.problem);
       const isDryRun = parsed.query.dryRun === 'true';
-      const restored = (dag: NonNullable<typeof sent.dag>) =>
-        withStoredFields(headers, dag, catalog.dags.named(dag.name));
-      const functions = sent.functions?.map((fn) =>
-        withStoredFields(headers, fn, catalog.functions.named(fn.name)),
-      );
-      const body = {
-        ...sent,
-        ...(functions && { functions }),
-        dag: sent.dag && restored(sent.dag),
-        dags: sent.dags?.map(restored),
-        triggers: sent.triggers?.map((trigger) =>
-          withStoredFields(headers, trigger, triggers.bodyNamed(trigger.name)),
-        ),
-      };
-      const keepsPython =
-        !readsPython(headers) && functions?.some(({ language }) => language === 'python') !== true;
       const mayInstall = mayInstallPackages(caller);
-      const taken = await bundles.take(body, {
-        isDryRun,
-        mayInstall,
-        keepsPython,
-        onlyWarns: !knowsEditions(headers),
-        actor: actorOf(caller),
-      });
-      return answerResult(taken, (answer) => json(200, readableDeploy(headers, answer)));
+      const taken = await bundles.take(body, { isDryRun, mayInstall, actor: actorOf(caller) });
+      return answerResult(taken, (answer) => json(200, answer));
     },
   });
   return {
@@ -272,10 +226,10 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
       'version-conflict',
       'unavailable',
     ],
-    handle: async ({ caller, headers }, { dryRun, project }) =>
+    handle: async ({ caller }, { dryRun, project }) =>
       answerResult(
         await bundles.rollBack({ isDryRun: dryRun === 'true', actor: actorOf(caller) }, project),
-        (answer) => json(200, readableDeploy(headers, answer)),
+        (answer) => json(200, answer),
       ),
   });
 

@@ -29,7 +29,6 @@ import {
 import { type HttpAnswer, json, refuseFailure } from '../../http/answer.ts';
 import { endpoint, type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
 import { cursorOf, keyOf, keyPageQuery } from '../../http/key-page-query.ts';
-import { contractHeader, withReadableConditions } from '../../http/released-clients.ts';
 import type { MachineHistory } from '../outages/machine-history.ts';
 import type { ServerContext } from './server-context.ts';
 
@@ -160,10 +159,9 @@ export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoi
     needsLease: false,
     tag,
     summary: 'Machines, workers, storage nodes and schedulers',
-    headers: [contractHeader],
     answers: { 200: { description: 'The current state of the cluster.', schema: clusterStatus } },
     problems: ['unavailable'],
-    handle: async ({ headers }) => json(200, withReadableConditions(headers, await status())),
+    handle: async () => json(200, await status()),
   });
 
 export const clusterHistoryRoute = (history: MachineHistory): Endpoint =>

@@ -24,7 +24,6 @@ import { jsonWithList, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { preconditionHeaders, tagged } from '../../http/preconditions.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { contractHeader, readableRows, withStoredFields } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
 import { versionRoutes } from './versions.ts';
@@ -113,8 +112,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         function: (one) => catalog.functions.find(one)?.name ?? one,
         dag: (one) => (one === name ? one : (catalog.dags.find(one)?.name ?? one)),
       });
-      const whole = withStoredFields(input.headers, { ...body, nodes }, catalog.dags.named(name));
-      const draft = catalog.withCurrentHandler(draftOf(name, whole));
+      const draft = catalog.withCurrentHandler(draftOf(name, { ...body, nodes }));
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;
@@ -157,13 +155,12 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
       path: '/api/v1/dags',
       tag,
       summary: 'List the DAGs',
-      headers: [contractHeader],
       isCompressed: true,
       answers: { 200: { description: 'All DAGs, sorted by name.', schema: dagList } },
       problems: [],
-      handle: async ({ headers }) => {
+      handle: async () => {
         const details = await mapInSlices(turns, catalog.dags.all(), dagDetailOf);
-        return jsonWithList(200, {}, 'dags', readableRows(headers, details));
+        return jsonWithList(200, {}, 'dags', details);
       },
     }),
     ...definitionRoutes(context, resource),

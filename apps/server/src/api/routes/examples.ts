@@ -5,7 +5,6 @@ import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/c
 import { answerResult, json, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { contractHeader, hasReadableShapes, readableRows } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 import { actorOf } from '../../access/sign-ins.ts';
 
@@ -19,17 +18,11 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
       path: '/api/v1/examples',
       tag,
       summary: 'The examples that come with the server',
-      headers: [contractHeader],
       answers: {
         200: { description: 'The examples that can run here, easiest first.', schema: exampleList },
       },
       problems: [],
-      handle: async ({ headers }) => {
-        const rows = readableRows(headers, await examples.offered()).map((row) =>
-          hasReadableShapes(headers, row.graph ?? {}) ? row : { ...row, graph: undefined },
-        );
-        return json(200, { examples: rows });
-      },
+      handle: async () => json(200, { examples: await examples.offered() }),
     }),
     bodyEndpoint({
       method: 'POST',

@@ -13,7 +13,6 @@ import { withoutDetails } from '../../data/conditions.ts';
 import { json, refuse } from '../../http/answer.ts';
 import { endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { contractHeader, withReadableConditions } from '../../http/released-clients.ts';
 import { METRICS_TYPE } from '../../adapters/metrics/metrics.ts';
 import type { ServerContext } from './server-context.ts';
 import { MAIN_SPACE } from '@stormglass/core';
@@ -53,7 +52,6 @@ export function healthRoutes({
       needs: 'nothing',
       tag,
       summary: 'At least one worker accepts work, and the data folder is in place',
-      headers: [contractHeader],
       answers: {
         200: {
           description: 'Ready; `degraded` with the `conditions` that need attention.',
@@ -67,8 +65,7 @@ export function healthRoutes({
         // This route needs no token.
         const isInMain = signIns.personOf(headers)?.space === MAIN_SPACE;
         const conditions = isInMain ? found : found && withoutDetails(found);
-        const degradation =
-          conditions && withReadableConditions(headers, { conditions, damagedRecords });
+        const degradation = conditions && { conditions, damagedRecords };
         const absence = whyAbsent(cluster.machines);
         if (absence !== undefined) return refuse(problemFor('unavailable', absence, degradation));
         const missing = conditions?.find(({ type }) => type === 'data-missing');

@@ -60,12 +60,7 @@ test.each(Object.entries(KINDS))('%s is in no record', async (_, [headers, read]
   expect((await post('asks', {})).status).toBe(202);
   await app.settled();
 
-  const get = async (path) =>
-    (
-      await app.send('GET', `/api/v1/invocations${path}`, undefined, {
-        'stormglass-contract': '23',
-      })
-    ).body;
+  const get = async (path) => (await app.send('GET', `/api/v1/invocations${path}`)).body;
   const runs = JSON.parse(await get('')).invocations.map(({ invocation }) => `/${invocation}`);
   const paths = runs.flatMap((run) =>
     ['', '/trace', '/effects', '/waits'].map((part) => run + part),

@@ -14,7 +14,6 @@ import * as z from 'zod';
 import { jsonText } from '../../http/answer.ts';
 import { queryEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { cursorText, pageQuery } from '../../http/page-query.ts';
-import { contractHeader, readableValues } from '../../http/released-clients.ts';
 import { loadRunSummaries } from './run-summaries.ts';
 import { statusText } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
@@ -168,24 +167,18 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       'results of more than 2,000 characters are left out; get the single invocation to see ' +
       'them. There are more results as long as the answer has a `cursor`, even after a page ' +
       'that is not full.',
-    headers: [contractHeader],
     query: listQuery,
     hasFilters: true,
     isCompressed: true,
     answers: { 200: { description: 'One page.', schema: invocationList } },
     problems: [],
     handle: async (
-      { headers, caller },
+      { caller },
       { cursor, limit, dag, function: ofFunction, with: extras = [], ...rest },
     ) => {
       const targets = await targetFilters(context, { dag, function: ofFunction });
-      // Whoever asks for a name knows every status and level.
-      const readable = (field: 'status' | 'consistency', values: readonly string[]) =>
-        rest.name === undefined ? readableValues(headers, field, values) : undefined;
       const filter = {
         ...rest,
-        status: rest.status ?? readable('status', statuses),
-        consistency: rest.consistency ?? readable('consistency', allLevels),
         targets,
         before: cursor,
         masksLinks: caller.tokenRole === 'read',

@@ -52,7 +52,6 @@ import { loadGraph, loadSources } from './run-program.ts';
 import { loadWaits } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
 import { actorOf } from '../../access/sign-ins.ts';
-import { contractHeader, readableEvents } from '../../http/released-clients.ts';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
@@ -127,7 +126,6 @@ function traceRoute(context: ServerContext): Endpoint {
       '`with=keys` adds what other runs wrote to its keys, the pushes, and what each place held before.',
     query: z.object({ with: z.literal('keys').optional() }),
     isCompressed: true,
-    headers: [contractHeader],
     answers: { 200: { description: 'The trace.', schema: invocationTrace } },
     problems: ['invocation-not-found'],
     handle: (input, query) =>
@@ -150,11 +148,7 @@ function traceRoute(context: ServerContext): Endpoint {
           edges,
           ...ofKeys,
         });
-        return jsonText(200, [
-          `${head.slice(0, -1)},"events":`,
-          ...readableEvents(input.headers, events, kinds.includes('cache.refused')),
-          '}',
-        ]);
+        return jsonText(200, [`${head.slice(0, -1)},"events":`, ...events, '}']);
       }),
   });
 }

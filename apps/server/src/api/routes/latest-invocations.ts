@@ -6,7 +6,6 @@ import * as z from 'zod';
 import { hasRunEnded, idOf } from '@stormglass/control';
 import { json } from '../../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
-import { contractHeader, readableRows } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const latestQuery = z.object({
@@ -25,13 +24,12 @@ export function latestInvocationsRoute({ catalog, history, runs }: ServerContext
     tag: 'Invocations',
     summary: 'The newest invocation of each DAG',
     description: 'Without arguments and results. A DAG that has no kept invocation is left out.',
-    headers: [contractHeader],
     query: latestQuery,
     hasFilters: true,
     isCompressed: true,
     answers: { 200: { description: 'One entry for each DAG.', schema: latestInvocations } },
     problems: [],
-    handle: async ({ headers }, { dag: names }) => {
+    handle: async (_, { dag: names }) => {
       const dags = new Set(
         names?.flatMap((name) => catalog.dags.find(name) ?? []) ?? catalog.dags.all(),
       );
@@ -50,7 +48,7 @@ export function latestInvocationsRoute({ catalog, history, runs }: ServerContext
           durationMs: hasRunEnded(run) ? run.durationUs / 1_000 : undefined,
         };
       });
-      return json(200, { invocations: readableRows(headers, invocations), history: status });
+      return json(200, { invocations, history: status });
     },
   });
 }

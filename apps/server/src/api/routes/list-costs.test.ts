@@ -42,8 +42,7 @@ async function start(restarts?: TestCluster) {
   const server = await makeTestApp({ cluster, clock });
   onTestFinished(() => server.app.close());
   const api = async (method, path: string, body?: unknown, headers = {}) => {
-    const all = { 'stormglass-contract': '21', ...headers };
-    const answer = await server.send(method, `/api/v1/${path}`, body, all);
+    const answer = await server.send(method, `/api/v1/${path}`, body, headers);
     expect(answer.statusCode, answer.body).toBeLessThan(300);
     return answer.json();
   };

@@ -22,7 +22,6 @@ import {
 } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
-import { contractHeader, readableDraft } from '../../http/released-clients.ts';
 import { inClassSpace, installedShopIn, shopIn } from '../../spaces/class-shop.ts';
 import type { SpaceServices } from '../../spaces/space-services.ts';
 import { bindDraft } from './bind-draft.ts';
@@ -70,7 +69,7 @@ async function open(
 }
 
 /** The server finds them, because the wall's page has no room for a parser. */
-async function repairsIn(services: SpaceServices, { headers }: EndpointInput): Promise<HttpAnswer> {
+async function repairsIn(services: SpaceServices): Promise<HttpAnswer> {
   const shop = shopIn(services);
   if (shop === undefined)
     return refuse(problemFor('dag-not-found', 'The class space has no shop. Open a round first.'));
@@ -78,11 +77,7 @@ async function repairsIn(services: SpaceServices, { headers }: EndpointInput): P
   const functions = shop.functions.map((fn) => functionDetailOf(fn));
   const { place, ...found } = repairsOf({ dag: dagDetailOf(shop.dag), functions, key: shop.key });
   // A round counts the puts of the stock, so merges into another key would look like losses.
-  const repairs = found.repairs
-    .filter(({ kind }) => kind !== 'merge')
-    .map(({ draft, ...repair }) =>
-      Object.assign(repair, { draft: draft && readableDraft(headers, draft) }),
-    );
+  const repairs = found.repairs.filter(({ kind }) => kind !== 'merge');
   const source = functions.find(({ name }) => name === place?.function)?.source;
   return privateJson(200, { dag: shop.dag.name, place: place && { ...place, source }, repairs });
 }
@@ -149,9 +144,8 @@ export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly En
     path: '/api/v1/class/repairs',
     action: 'Repairing the shop',
     summary: "The repairs of the class space's shop, as drafts for a round",
-    headers: [contractHeader],
     answers: { 200: { description: 'In the order of Live, without merge.', schema: shopRepairs } },
     problems: ['dag-not-found'],
-    handle: (input) => inClassSpace(context.spaces, (services) => repairsIn(services, input)),
+    handle: () => inClassSpace(context.spaces, repairsIn),
   }),
 ];

@@ -8,7 +8,7 @@ test('a list has a run’s answers, first unsafe request and first committed key
   await machine!.cluster.supervisor.addWorker();
   const service = await startMockService();
   const send = async (method, path: string, body?: unknown) =>
-    (await machine!.send(method, `/api/v1/${path}`, body, { 'stormglass-contract': '23' })).json();
+    (await machine!.send(method, `/api/v1/${path}`, body)).json();
   await send('PUT', 'outbound-hosts', { hosts: [service.host] });
   await send('PUT', 'functions/pay', {
     source: `export default async (order, cloud) => {

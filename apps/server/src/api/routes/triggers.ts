@@ -16,7 +16,6 @@ import {
   revalidationHeader,
   tagged,
 } from '../../http/preconditions.ts';
-import { contractHeader, readableRows, withStoredFields } from '../../http/released-clients.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
@@ -89,8 +88,7 @@ const putTrigger = (context: ServerContext): Endpoint =>
     ],
     handle: async (input, body) => {
       const name = input.param('name');
-      const whole = withStoredFields(input.headers, body, context.triggers.bodyNamed(name));
-      const named = { ...whole, name, arguments: argumentsIn(input.rawBody) };
+      const named = { ...body, name, arguments: argumentsIn(input.rawBody) };
       const saved = await context.triggers.put(named, preconditionOf(input));
       if (!saved.ok) return refuseWrite(context, input, saved.failure);
       const { trigger, created } = saved.value;
@@ -106,7 +104,6 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
     path: '/api/v1/triggers',
     tag,
     summary: 'List the triggers',
-    headers: [contractHeader],
     isCompressed: true,
     answers: { 200: { description: 'All triggers, sorted by name.', schema: triggerList } },
     problems: [],
@@ -114,7 +111,7 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
       const details = await mapInSlices(turns, context.triggers.all(), (trigger) =>
         detailOf(context, trigger, headers),
       );
-      return jsonWithList(200, {}, 'triggers', readableRows(headers, details));
+      return jsonWithList(200, {}, 'triggers', details);
     },
   }),
   endpoint({

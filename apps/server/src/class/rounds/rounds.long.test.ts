@@ -242,23 +242,3 @@ test('a run that committed just before a crash takes effect once, and stays unju
   expect(await close(room, 1)).toMatchObject({ stock: STOCK - 1, counts: { unjudged: 1 } });
   expect(await stockIn(room)).toBe(STOCK - 1);
 });
-
-test('a client of 1.1.0 gets repairs without the edition, which it would refuse, and they work', async () => {
-  await using room = await classOf(3);
-  await open(room);
-  const repairsFor = async (version: string) =>
-    (await room.owner.json('GET', '/class/repairs', undefined, { 'stormglass-contract': version }))
-      .repairs;
-  expect(await repairsFor('22')).toMatchObject([
-    { draft: { functions: [{ edition: 2027 }] } },
-    { draft: { dag: { edition: 2027 } } },
-  ]);
-  const repairs = await repairsFor('21');
-  expect(JSON.stringify(repairs)).not.toContain('"edition"');
-  expect(repairs).toHaveLength(2);
-  for (const { draft, kind: repair } of repairs)
-    expect((await play(room, room.phones, { draft, repair })).counts).toMatchObject({
-      counted: 3,
-      lost: 0,
-    });
-});

@@ -44,7 +44,7 @@ async function shopOf(app: TestApp) {
     return invocation;
   };
   const listed = async (): Promise<string[]> =>
-    (await json('GET', 'invocations', undefined, { 'stormglass-contract': '21' })).invocations.map(
+    (await json('GET', 'invocations')).invocations.map(
       ({ invocation }: { invocation: string }) => invocation,
     );
   await json('PUT', 'keys/user:ann', { value: ANN });

@@ -179,15 +179,10 @@ test('without that edge the wait fails with timeout, and a retry asks again', as
   expect(await sinksOf(retry)).toEqual([['yes', { ok: true, question: QUESTION }]]);
 });
 
-test('saving warns of a timeout that passes for an answer, and an older client keeps the answer', async () => {
-  const { send, save } = await start();
+test('saving warns of a timeout that passes for an answer, and refuses an invalid answer', async () => {
+  const { send } = await start();
   const guessed = await send('PUT', 'dags/d', dagOf({ wait: {} }, { pay: '!result.rejected' }));
   expect(guessed.warning).toContain('If nobody answers ask');
-  await save('dags/d', dagOf(YES_NO, BRANCHES));
-  const saved = await send('PUT', 'dags/d', dagOf({ wait: { prompt: 'Well?' } }, BRANCHES), {
-    'stormglass-contract': '20',
-  });
-  expect(saved.nodes[0].wait).toEqual({ answer: 'yes-no', prompt: 'Well?' });
   for (const answer of ['yes', [], ['a', 'a'], ['']])
     expect((await send('PUT', 'dags/d', dagOf({ wait: { answer } }, {}))).detail).toContain(
       'answer',

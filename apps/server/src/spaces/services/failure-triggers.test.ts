@@ -63,9 +63,7 @@ test('a group has one run at a time', async () => {
   for (let failures = 0; failures < 3; failures += 1) await fail();
   await advance(120_000);
   expect(notifications()).toHaveLength(1);
-  const { invocations } = await send('GET', 'invocations?dag=ask', undefined, {
-    'stormglass-contract': '21',
-  });
+  const { invocations } = await send('GET', 'invocations?dag=ask');
   await resume(invocations[0].invocation, 'seen');
   expect(notifications()).toMatchObject([{ count: 1 }, { count: 2 }]);
 });

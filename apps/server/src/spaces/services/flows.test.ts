@@ -1,7 +1,6 @@
 /**
  * Saving, renaming, bundling and copying DAGs with conditions and sub-DAGs, over HTTP.
  */
-import { CONTRACT_VERSION } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { makeTestApp, type TestApp } from '../../testkit/test-app.ts';
 import { code } from '../../testkit/test-bundle.ts';
@@ -155,26 +154,6 @@ test('a copy into a space takes the sub-DAGs along', async () => {
   ]);
 });
 
-test('a released client gets only the DAGs and pictures that it can read', async () => {
-  await using server = await start();
-  const listed = async (path: string, version?: number): Promise<object[]> =>
-    (
-      await server.call(
-        'GET',
-        path,
-        undefined,
-        version ? { 'stormglass-contract': `${version}` } : {},
-      )
-    )[path]!;
-  expect(await listed('dags')).toMatchObject([{ name: 'inner' }]);
-  expect(await listed('dags', 17)).toHaveLength(1);
-  expect(await listed('dags', CONTRACT_VERSION)).toHaveLength(3);
-  const withoutPicture = async (version?: number) =>
-    (await listed('examples', version)).filter((one) => !('graph' in one));
-  expect(await withoutPicture()).toMatchObject([{ id: 'order' }]);
-  expect(await withoutPicture(CONTRACT_VERSION)).toEqual([]);
-});
-
 const STEPS = [
   code('pass', '(x = null) => x'),
   code(
@@ -239,16 +218,6 @@ test('[EDGE1] a required edge keeps its node from running, wherever the node sta
     const ended = await call('GET', `${path}?wait=20`);
     expect([ended.status, ended.result]).toEqual(['succeeded', result]);
   }
-
-  // A released client drops the field when it reads the DAG.
-  const released = { 'stormglass-contract': '19' };
-  expect(await call('PUT', 'dags/shipping', shipping(), released)).toMatchObject({
-    edges: [{ required: true }, { required: true }, {}],
-  });
-  const dags = [{ name: 'shipping', ...shipping() }];
-  expect(await call('POST', 'bundles', { stormglass: 1, dags }, released)).toMatchObject({
-    unchanged: ['dags/shipping'],
-  });
 });
 
 test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a string and a number', async () => {

@@ -391,13 +391,8 @@ test('a renamed list keeps the keys of its items', async () => {
   expect(paid()).toEqual(['abe', 'ann', 'ben']);
 });
 
-test('an older client’s save keeps eachKey while the list stays', async () => {
-  const { put, send } = await start();
-  const older = async (bill: object) =>
-    (await send('PUT', 'dags/d', billing(bill), { 'stormglass-contract': '20' })).nodes[1];
-  await put('dags/d', billing({ eachKey: '.' }));
-  expect(await older({ concurrency: 2 })).toHaveProperty('eachKey', '.');
-  expect(await older({ each: undefined })).not.toHaveProperty('eachKey');
+test('eachKey is refused without each', async () => {
+  const { send } = await start();
   expect(
     (await send('PUT', 'dags/d', billing({ each: undefined, eachKey: 'id' }))).detail,
   ).toContain('only together with "each"');

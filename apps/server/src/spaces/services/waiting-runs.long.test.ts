@@ -692,17 +692,6 @@ test("what a cancelled run's record keeps for a retry lacks its caller's credent
   expect([record.includes('forRetry'), record.includes('token-of-ada')]).toEqual([true, false]);
 });
 
-test('older clients see no wait in a list', async () => {
-  const { send, suspend } = await start();
-  await suspend();
-  const listed = async (headers?) => [
-    (await send('GET', 'dags', undefined, headers)).dags.length,
-    (await send('GET', 'invocations', undefined, headers)).invocations.length,
-  ];
-  expect(await listed()).toEqual([0, 0]);
-  expect(await listed({ 'stormglass-contract': '19' })).toEqual([1, 1]);
-});
-
 test('a limited space has its own links and signals, and room for a number of suspended runs', async () => {
   const clock = new ManualClock(Date.now);
   const { owner, settled, advance } = await makeTestClass(undefined, undefined, { clock });
@@ -866,8 +855,7 @@ test('onFailure starts once with what was committed, follows a rename, and bars 
     type: 'function-in-use',
     dag: 'd',
   });
-  const released = await send('PUT', 'dags/d', APPROVAL, { 'stormglass-contract': '19' });
-  expect(released.onFailure).toEqual({ ...onFailure, function: 'giveBack' });
+  expect((await send('GET', 'dags/d')).onFailure).toEqual({ ...onFailure, function: 'giveBack' });
 
   const { dag, functions } = await send('GET', 'dags/d/bundle');
   expect(functions.map(({ name }) => name)).toEqual(['count', 'giveBack']);
@@ -1234,15 +1222,13 @@ test('a suspended run keeps its place over a restart, and its key’s others fol
   expect(await statusOf(third)).not.toHaveProperty('heldBy');
 });
 
-test('a rate refuses callers, holds accepted runs, and outlasts an older client’s save', async () => {
+test('a rate refuses callers, and holds accepted runs', async () => {
   const { server, send, register, advance, statusOf, endOf, count } = await start();
-  const put = (limits?, headers?) =>
-    send('PUT', 'functions/count', { source: COUNTING, limits }, headers);
+  const put = (limits) => send('PUT', 'functions/count', { source: COUNTING, limits });
   expect((await put([{ key: 'valu.x', concurrent: 1 }])).detail).toContain('count has: value.');
   expect((await put([{ runs: 1 }])).detail).toContain('"runs" with "perMs"');
   const limits = [{ key: 'value', runs: 1, perMs: DAY_MS }];
   await put(limits);
-  expect(await put(undefined, { 'stormglass-contract': '19' })).toMatchObject({ limits });
   const post = (value, headers?, query = '') =>
     send('POST', `functions/count/invocations${query}`, { arguments: { value } }, headers);
   expect(await post(7)).toMatchObject({ code: 200 });
