@@ -66,12 +66,6 @@ test.each([
   await expect(unwrap(pending)).rejects.toThrow(ProblemError);
 });
 
-test('a server that knows no key in the query gets it in the path', async () => {
-  const requests = stubFetch(problem('not-found', 404), problem('key-not-found', 404));
-  expect(await getKey(client, 'a/b')).toMatchObject({ problem: { type: 'key-not-found' } });
-  expect(requests[1]!.url).toBe('http://server.test/api/v1/keys/a%2Fb');
-});
-
 test.each(['.', '..', '../keys/k'])(
   'the name %s stays one segment, even when decoded',
   async (name) => {

@@ -201,8 +201,8 @@ async function cancelTogether({ server, options }, chosen) {
   if (options['dry-run'] || ids.length < 2) return cancelOne;
   const body = JSON.stringify({ ids });
   const answer = await server.send('POST', '/invocations/cancel', body).catch((error) => {
-    // An older server lacks the route, and each run tells for itself what else is refused.
-    if (![400, 403, 404, 405].includes(failureOf(error).problem.status ?? 0)) throw error;
+    // Each run then tells for itself why it is refused.
+    if (![400, 403].includes(failureOf(error).problem.status ?? 0)) throw error;
     return '{}';
   });
   const cancelled = new Set(JSON.parse(answer).cancelled);

@@ -1,8 +1,5 @@
-import { join } from 'node:path';
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { refused } from '../base/command-failure.mjs';
+import { expect, test } from 'vitest';
 import { findCommand, readCall } from './command-call.mjs';
-import { deploy, rollback } from './deploy.mjs';
 
 function read(line: string, env = {}) {
   const { name, args } = findCommand(line.split(' '))!;
@@ -51,26 +48,6 @@ test.each([
   expect(() => read(line)).toThrow(
     expect.objectContaining({ exitCode: 2, message: expect.stringContaining(cause) }),
   );
-});
-
-test.each([
-  ['deploy --prune', deploy, /does not support projects, so --prune also deletes/u],
-  ['rollback', rollback, /does not support projects, so the last deploy of any project/u],
-])('%s says that an earlier release guards no project', async (line, command, sentence) => {
-  const call = {
-    ...read(`${line} --json .`),
-    operands: [join(import.meta.dirname, '../../../../examples/order-approval')],
-  };
-  const errors = [{ field: '/project', message: 'no such field' }];
-  vi.spyOn(call.server, 'send')
-    .mockRejectedValueOnce(refused({ type: 'invalid-request', detail: '', errors }))
-    .mockResolvedValueOnce('{}');
-  const [, stderr] = [process.stdout, process.stderr].map((stream) =>
-    vi.spyOn(stream, 'write').mockImplementation((_text, done) => (done(), true)),
-  );
-  onTestFinished(() => void vi.restoreAllMocks());
-  await command(call);
-  expect(stderr.mock.calls.map(([text]) => text)).toEqual([expect.stringMatching(sentence)]);
 });
 
 test('retry takes --send', () => {

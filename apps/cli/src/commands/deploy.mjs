@@ -10,7 +10,6 @@ import {
   EXIT_CODES,
   failureOf,
   isPassing,
-  refused,
   unreadable,
   wrongUsage,
 } from '../base/command-failure.mjs';
@@ -34,37 +33,11 @@ const QUIET_MS = 30;
 const RETRY_MS = 500;
 const PACKAGES_NAMED_MAX = 3;
 const FILES_NAMED_MAX = 20;
-const NO_PROJECTS = 'This server runs an earlier release that does not support projects';
-const NO_RENAMES =
-  'This server runs an earlier release, where a resume could fall between the deploy and the ' +
-  'move. Nothing was deployed. Upgrade it, or hold the resumes back while you deploy and ' +
-  '`move --all --rename`.';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
  * @typedef {import('../folder/python-files.mjs').SavedPackages} SavedPackages
  */
-
-/**
- * Whether the refusal is that of an earlier release, which is then asked as it always was.
- *
- * @param {unknown} error
- * @param {string} name a field of the request
- */
-function knowsNo(error, name) {
-  const { errors = [] } = failureOf(error).problem;
-  return errors.some(({ field, message }) => field === `/${name}` && message.includes('no such'));
-}
-
-/**
- * Whether the refusal is that of version 1.0.0, which has neither blobs nor the hashes of packages.
- *
- * @param {import('../base/command-failure.mjs').Problem} problem
- */
-const knowsNoBlobs = ({ errors = [] }) =>
-  errors.some(
-    ({ field, message }) => /\/(?:blobs|hashes)$/u.test(field) && message.includes('no such'),
-  );
 
 /**
  * A server or a space that has no blobs refuses the bundle next, and names the function then.
@@ -75,7 +48,7 @@ const knowsNoBlobs = ({ errors = [] }) =>
 async function sendBlobs({ server, options }, { blobs }) {
   if (options['dry-run']) return;
   await uploadBlobs(server, blobs).catch((/** @type {unknown} */ error) => {
-    if (!['not-found', 'unsupported-language'].includes(failureOf(error).problem.type)) throw error;
+    if (failureOf(error).problem.type !== 'unsupported-language') throw error;
   });
 }
 
@@ -84,45 +57,23 @@ async function sendBlobs({ server, options }, { blobs }) {
  * @param {string} bundle JSON text
  * @param {FolderReader} reader
  * @param {boolean} [isTrial] a dry run that the user has not asked for
- * @param {boolean} [withMove]
- * @returns {ReturnType<typeof post>}
  */
-async function postDeploy(call, bundle, reader, isTrial = false, withMove = call.options.move) {
-  const query = isTrial ? { dryRun: 'true' } : {};
-  const { prune } = call.options;
-  const move = withMove ? { renamed: renamedOf(call.options) } : undefined;
-  const choices = { onConflict: 'replace', enableTriggers: true, deploy: true, prune, move };
+function postDeploy(call, bundle, reader, isTrial = false) {
+  const { operands, options } = call;
   const project = projectOf(reader);
-  const rules = {
-    exclusive: isExclusive(reader) || undefined,
-    takeOver: call.options['take-over'],
+  const exclusive = isExclusive(reader) || undefined;
+  const choices = {
+    onConflict: 'replace',
+    enableTriggers: true,
+    deploy: true,
+    prune: options.prune,
+    move: options.move ? { renamed: renamedOf(options) } : undefined,
+    project,
+    exclusive,
+    takeOver: options['take-over'],
+    folder: exclusive && folderIdOf(operands[0] ?? '.', project),
   };
-  /** @param {string} [folder] */
-  const postFrom = (folder) =>
-    post(call, '/bundles', withFields(bundle, { ...choices, project, ...rules, folder }), query);
-  try {
-    const folder = rules.exclusive ? folderIdOf(call.operands[0] ?? '.', project) : undefined;
-    return await postFrom(folder).catch((/** @type {unknown} */ error) => {
-      if (!knowsNo(error, 'folder')) throw error;
-      return postFrom();
-    });
-  } catch (error) {
-    if (knowsNo(error, 'move')) {
-      if (move?.renamed === undefined) return postDeploy(call, bundle, reader, isTrial, false);
-      throw refused({ type: 'invalid-request', detail: NO_RENAMES });
-    }
-    if (!['project', ...Object.keys(rules)].some((name) => knowsNo(error, name))) throw error;
-    if (rules.exclusive && !isTrial)
-      await remark('This server runs an earlier release, where no project is exclusive.');
-    if (!knowsNo(error, 'project'))
-      return post(call, '/bundles', withFields(bundle, { ...choices, project }), query);
-    if (prune && !isTrial)
-      await remark(
-        `${NO_PROJECTS}, so --prune also deletes what other projects have deployed. ` +
-          '`stormglass rollback` undoes a deploy.',
-      );
-    return post(call, '/bundles', withFields(bundle, choices), query);
-  }
+  return post(call, '/bundles', withFields(bundle, choices), isTrial ? { dryRun: 'true' } : {});
 }
 
 /**
@@ -229,7 +180,6 @@ async function send(call, reader, bundle) {
     return await postDeploy(call, bundle.text, reader);
   } catch (error) {
     const { exitCode, problem } = failureOf(error);
-    if (knowsNoBlobs(problem) && bundle.leaveOutBlobsAndHashes()) return send(call, reader, bundle);
     if (exitCode === EXIT_CODES.refused && bundle.setProjectAside(problem)) {
       await keepSavedPackages(call, bundle);
       return send(call, reader, bundle);
@@ -311,7 +261,7 @@ async function deployOnce(call, reader, earlierRemarks) {
     throw new CommandFailure(exitCode, bundle.locate(problem));
   });
   const isMoving = options.move === true && !options['dry-run'];
-  const { remarks: ofMoves = [], ...moves } = isMoving ? await movesOfDeploy(call, answer) : {};
+  const { remarks: ofMoves = [], ...moves } = isMoving ? movesOfDeploy(answer) : {};
   const { passedOver, unverified } = bundle;
   if (options.json) {
     const own = Object.entries({
@@ -418,13 +368,6 @@ export async function rollback(call) {
   if (new FolderReader(folder).kindOf('.') !== 'folder')
     throw unreadable(`${folder} is not a folder.`);
   const project = projectAt(folder);
-  const path = '/bundles/rollback';
-  const answer = await post(call, path, '{}', project === undefined ? {} : { project }).catch(
-    async (/** @type {unknown} */ error) => {
-      if (!knowsNo(error, 'project')) throw error;
-      await remark(`${NO_PROJECTS}, so the last deploy of any project is rolled back.`);
-      return post(call, path, '{}');
-    },
-  );
-  await tell(call, answer);
+  const query = project === undefined ? {} : { project };
+  await tell(call, await post(call, '/bundles/rollback', '{}', query));
 }

@@ -28,7 +28,6 @@ export function checkEnvironment({ server, options }, reader) {
   const names = rivals.map(({ name }) => name).join(' and ');
   const fault = `${server.address} is also the server of ${names}, with other variables`;
   const advice = 'Give each environment a server of its own';
-  // Version 1.0.0 allows such a deploy.
   if (!isExclusive(reader) || options['take-over'])
     return [`${fault}. This deploy replaces them with those of ${options.env}. ${advice}.`];
   throw wrongUsage(

@@ -43,21 +43,14 @@ function commandFor(ids) {
  * @param {Forgotten} answer
  * @param {boolean} isDryRun
  */
-function detailsOf({ gone = [], kept, unfinished }, isDryRun) {
+function detailsOf({ gone = [], kept = [] }, isDryRun) {
   const lines = byReason(gone).map((groups) => `  ${lineOf(groups)}`);
   if (isDryRun && gone.some(({ reason }) => reason === 'shared-starter'))
     lines.push('With --own, runs that were only started by the same run are kept.');
-  for (const groups of byReason(kept ?? []))
+  for (const groups of byReason(kept))
     lines.push(
       `${isDryRun ? 'Would keep' : 'Kept'}: ${lineOf(groups).replace('Runs', 'runs')} ${groups[0]?.remedy}`,
       commandFor(groups.flatMap(({ invocations }) => invocations)),
-    );
-  // An earlier server names only these.
-  if (kept === undefined && unfinished.length > 0)
-    lines.push(
-      'Runs that have not ended are kept, with their retries. Cancel them or let them end, ' +
-        'and then run:',
-      commandFor(unfinished),
     );
   return lines;
 }

@@ -77,31 +77,12 @@ export async function move(call) {
 }
 
 /**
- * For a server of an earlier release, which cannot move runs as a part of a deploy.
- *
- * @param {CommandCall} call
- * @param {BundleImported} answer
- */
-async function moveAfterDeploy(call, { updated, unchanged, waitingRuns = [] }) {
-  // The DAGs that have not changed count too, so that a repeated command moves what the first has left.
-  const paths = [...updated, ...unchanged, ...waitingRuns.map(({ name }) => name)];
-  const moves = [];
-  for (const path of new Set(paths.filter((changedPath) => changedPath.startsWith('dags/')))) {
-    const dag = path.slice('dags/'.length);
-    moves.push({ dag, ...(await send(call, { dag })) });
-  }
-  return moves.filter(({ moved, unfit }) => moved.length + unfit.length > 0);
-}
-
-/**
  * The outcomes of `deploy --move`.
  *
- * @param {CommandCall} call
  * @param {BundleImported} answer
- * @returns {Promise<Moved & { remarks: string[] }>}
+ * @returns {Moved & { remarks: string[] }}
  */
-export async function movesOfDeploy(call, answer) {
-  const moves = answer.moves ?? (await moveAfterDeploy(call, answer));
+export function movesOfDeploy({ moves = [] }) {
   return {
     moved: moves.flatMap(({ moved }) => moved),
     unfit: moves.flatMap(({ unfit }) => unfit),

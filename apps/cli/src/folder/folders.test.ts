@@ -42,6 +42,7 @@ test('only functions are functions, each with the files and packages that it imp
   });
   expect(read(folder)).toEqual({
     stormglass: 1,
+    indexes: [],
     functions: [
       {
         name: 'a',
@@ -600,7 +601,7 @@ test('an export of Python deploys as it was, and keeps a requirements.txt that i
 test('the files of indexes/ that are indexes are sent and exported, and others are named', () => {
   const index = { name: 'orders', prefix: 'order:', fields: ['at'] };
   const folder = folderWith({ 'functions/a.js': F, 'indexes/words.json': '{"version": 2}' });
-  expect(read(folder)).not.toHaveProperty('indexes');
+  expect(read(folder).indexes).toEqual([]);
   const bundle = { functions: [], dags: [], triggers: [], indexes: [index] };
   writeFolder(folder, planFolder(new FolderReader(folder), bundle, undefined));
   expect(read(folder).indexes).toEqual([index]);

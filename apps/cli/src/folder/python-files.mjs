@@ -317,8 +317,8 @@ export class PythonFiles {
   }
 
   /**
-   * Whether the file is text that has room among the texts. Version 1.0.0 sent those that a source names,
-   * so that still works. For all other data, a name in a source only leads to a remark.
+   * Whether the file is text that has room among the texts. Such a file is sent if a source names it.
+   * For all other data, a name in a source only leads to a remark.
    *
    * @param {string} path
    */

@@ -89,8 +89,6 @@ export class FolderBundle {
   unread = new Map();
   /** @type {string[][]} The paths in stormglass.json of the variables of all functions; the last wins. */
   #sharedEnvs = [['env']];
-  /** @type {string[]} Sentences about what the server is too old for. */
-  #ofOlderServer = [];
 
   /**
    * @param {FolderReader} reader
@@ -136,19 +134,17 @@ export class FolderBundle {
     /** @param {string} list */
     const bodiesIn = (list) =>
       [...this.#bodies].flatMap(([path, text]) => (path.startsWith(`${list}/`) ? text : []));
-    const indexes = bodiesIn('indexes');
     return {
       functions: [...this.#functions.values()],
       dags: bodiesIn('dags'),
       triggers: bodiesIn('triggers'),
-      // An earlier release refuses the list, also an empty one.
-      ...(indexes.length > 0 && { indexes }),
+      indexes: bodiesIn('indexes'),
     };
   }
 
   /**
    * Whether a Python file may be a helper of a folder of scripts, such as one that makes fixtures. Only its
-   * place says that it is a function, and that place was free for such files before Python could run.
+   * place says that it is a function.
    *
    * @param {string} name
    */
@@ -297,24 +293,6 @@ export class FolderBundle {
     return new Map(Array.from(this.#python, ([name, { unnamed }]) => [name, unnamed]));
   }
 
-  /** For a server of version 1.0.0, leaves out what that lacks. Returns whether there was any. */
-  leaveOutBlobsAndHashes() {
-    const before = this.text;
-    for (const [name, text] of this.#functions)
-      this.#functions.set(
-        name,
-        JSON.stringify({ ...JSON.parse(text), blobs: undefined, hashes: undefined }),
-      );
-    if (this.text === before) return false;
-    this.#ofOlderServer = [
-      'This server runs an earlier release. It does not check package hashes or accept blobs.',
-      ...this.blobs.map(
-        ({ file }) => `${file} is not deployed: it is too large for this server, or is not text.`,
-      ),
-    ];
-    return true;
-  }
-
   /** The paths of all that is sent. */
   get #sent() {
     const ofFunctions = [...this.#imports.values(), ...this.#python.values()].flatMap((code) =>
@@ -361,12 +339,7 @@ export class FolderBundle {
         : [],
     );
     return [
-      ...new Set([
-        ...python.flatMap(({ remarks }) => remarks),
-        ...withoutEdition,
-        ...unsent,
-        ...this.#ofOlderServer,
-      ]),
+      ...new Set([...python.flatMap(({ remarks }) => remarks), ...withoutEdition, ...unsent]),
     ];
   }
 
@@ -489,12 +462,6 @@ export class FolderBundle {
   locate(problem) {
     // It names each of its definitions itself.
     if (problem.type === 'ineffective-declaration') return problem;
-    const [first] = problem.errors ?? [];
-    if (first?.field.endsWith('/edition') === true && first.message.includes('no such'))
-      return {
-        ...problem,
-        detail: 'This server runs an earlier release that does not support editions.',
-      };
     const [list, index, ...field] = wrongFieldOf(problem);
     if (list === 'indexes') return this.#locateInIndex(problem, index, field);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;
@@ -509,17 +476,13 @@ export class FolderBundle {
 
   /**
    * @param {Problem} problem
-   * @param {string | undefined} at the number of the index; none if the server knows no indexes
+   * @param {string | undefined} at the number of the index; none if the whole list is wrong
    * @param {readonly string[]} path
    * @returns {Problem}
    */
   #locateInIndex(problem, at, path) {
     const file = [...this.#bodies.keys()].filter((key) => key.startsWith('indexes/'))[Number(at)];
-    if (file === undefined)
-      return {
-        ...problem,
-        detail: 'This server runs an earlier release that does not support indexes.',
-      };
+    if (file === undefined) return problem;
     const detail = problem.detail.replace(`indexes/${at}/`, '');
     return { ...problem, detail, ...this.#reader.placeOf(file, path) };
   }

@@ -105,8 +105,8 @@ function nearestProject(reader, entry, top = '.') {
 }
 
 /**
- * The file that names a function's packages. The nearest requirements.txt goes first, since version 1.0.0
- * read no other. An empty one keeps the files of the folders above from a function.
+ * The file that names a function's packages. The nearest requirements.txt goes first. An empty one keeps the
+ * files of the folders above from a function.
  *
  * @param {FolderReader} reader
  * @param {string} entry the path of a function's source

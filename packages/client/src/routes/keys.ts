@@ -27,20 +27,18 @@ import { type PageQuery, queryText } from '../http/query.ts';
 
 const HISTORY_PAGE_LENGTH = 50;
 
-/** Names the key in the query unless a path carries it safely. Older servers know only the path. */
-async function requestKey<T>(
+/** Names the key in the query unless a path carries it safely. */
+function requestKey<T>(
   client: Client,
   method: Method,
   key: string,
   { suffix = '', query = '', ...request }: ApiRequest<T> & { suffix?: string; query?: string },
 ): Promise<ApiResult<T>> {
   const name = encodeURIComponent(key);
-  if (!isPathSafeKey(key)) {
-    const path = `/api/v1/key${suffix}?name=${name}${query.replace('?', '&')}`;
-    const result = await client.request(method, path, request);
-    if (result.ok || result.problem.type !== 'not-found') return result;
-  }
-  return client.request(method, `/api/v1/keys/${name}${suffix}${query}`, request);
+  const path = isPathSafeKey(key)
+    ? `/api/v1/keys/${name}${suffix}${query}`
+    : `/api/v1/key${suffix}?name=${name}${query.replace('?', '&')}`;
+  return client.request(method, path, request);
 }
 
 export type KeyQuery = PageQuery & {
