@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { toolchainEnvironment } from '../../tools/launch/toolchain.mjs';
 
-const COMMIT = '9e102fb1';
+const COMMIT = 'eff026c4b';
 const PROJECT = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
 

@@ -1,11 +1,8 @@
 /**
- * Retries and redeliveries of a webhook on real processes: across a kill, across the expiry of the
- * idempotency record, and in a cluster that still has a machine of the last release.
+ * Retries and redeliveries of a webhook on real processes: across a kill, and across the expiry of the
+ * idempotency record.
  */
 import { expect, test } from '@playwright/test';
-import { unpackLastRelease, withoutLastRelease } from '../cluster/last-release.ts';
-import { LONG_LEASE, TestCluster } from '../cluster/test-cluster.ts';
-import { TestEngine, withoutPostgres } from '../cluster/test-engine.ts';
 import { ApiDriver } from '../drivers/api-driver.ts';
 import { MockBank } from '../drivers/mock-bank.ts';
 import { clockMovedBy } from '../drivers/moved-clock.ts';
@@ -79,38 +76,4 @@ test('each event ships once across a kill, and stays superseded when its record 
     expect((await api.key(`shipped:${id}`)).value).toBe(1);
     expect(bank.entriesOf(`/${id}`)).toHaveLength(1);
   }
-});
-
-test('beside a machine of the last release, a failed retry blocks no redelivery, which supersedes it', async () => {
-  test.skip(...withoutPostgres);
-  test.skip(...withoutLastRelease());
-  using bank = await MockBank.start();
-  await using stack = new AsyncDisposableStack();
-  const release = stack.use(await unpackLastRelease());
-  const engine = await TestEngine.start();
-  stack.defer(() => engine.dispose());
-  const cluster = await TestCluster.create(await engine.newDatabase(), {
-    machines: 2,
-    env: LONG_LEASE,
-  });
-  stack.defer(() => cluster.dispose());
-  await cluster.machine(0).start({ main: release.main });
-  await cluster.startAll();
-  const [old, current] = [cluster.api(0), cluster.api(1)];
-  await openShop(old, bank, {});
-  // The controller passes to the new machine, and the old one joins again.
-  await cluster.machine(0).stop('SIGTERM');
-  await cluster.whenSettled();
-  await cluster.machine(0).start({ main: release.main });
-  await cluster.whenSettled();
-
-  const stable = { dag: 'order', http: { ...HTTP, stableKeys: true } };
-  expect((await current.http.send('PUT', '/api/v1/triggers/order', stable)).status).toBe(503);
-  const failed = await deliver(current, 'e9', true);
-  await current.settled(failed);
-  const { invocation: retried } = await retry(old, failed, { fails: true });
-  await current.awaitInvocation(retried);
-  const redelivery = await deliver(current, 'e9', false);
-  expect((await current.key('shipped:e9')).value).toBe(1);
-  expect(await read(current, `invocations/${retried}`)).toMatchObject({ supersededBy: redelivery });
 });

@@ -279,7 +279,7 @@ export const stages = [
   },
   {
     name: 'release',
-    heading: "The last release's own tests, against this server",
+    heading: "The last release's guides and examples, against this server",
     suites: ['soak'],
     runsOnce: true,
     kind: 'playwright',

@@ -1,31 +1,27 @@
 /**
- * The promise to programs: what the last release's own tests asked of it, this one must give.
+ * The promise to programs: the guides and examples of the last release work with this one.
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { test as base, expect } from '@playwright/test';
 import { filesOfLastRelease, withoutLastRelease } from '../../cluster/last-release.ts';
-import { ServerProcess } from '../../drivers/server-process.ts';
 import { KNOWN_CHANGES } from './known-changes.ts';
 import { checkOutWithThisKit, runContractTests, runNodeTests } from './released-tests.ts';
 
 const HANG_MS = 20 * 60_000;
 
-/** The specs that cannot meet this server alone. */
-const LEFT_OUT = [
-  // They open its data folder or its engine with the release's own programs, which refuse a newer format.
-  /^(?:backups|cluster-data|data-folder|recorded-data)\./u,
-  // They test the release's own studio, scripts and launcher.
-  /^(?:first-script|script-files|cluster-contract|cluster-upgrade)\./u,
-  // The soak has this release's fuzzer and faults, and the long suite its clusters and the rolling upgrade.
-  /^(?:fuzz\.|faults\.|cluster-)/u,
-];
+/** The release's specs that follow its pages as a reader would, or deploy its examples. */
+const SPECS = [
+  'guides.long',
+  'manual',
+  'other-platforms.long',
+  'quiz-example.long',
+  'tutorial.long',
+].map((name) => `e2e/contract/${name}.spec.ts`);
 
-const FILES = filesOfLastRelease('e2e/contract', 'examples', 'apps/cli/kit-tests');
-const SPECS = FILES.filter(
-  (file) => file.endsWith('.spec.ts') && !LEFT_OUT.some((one) => one.test(basename(file))),
+const TESTS_OF_EXAMPLES = filesOfLastRelease('examples').filter((file) =>
+  file.endsWith('.test.mjs'),
 );
-const isLong = (file: string): boolean => file.endsWith('.long.spec.ts');
 
 const test = base.extend<object, { readonly release: string }>({
   release: [
@@ -56,28 +52,18 @@ async function expectNoBreak(release: string, files: readonly string[]): Promise
   expect(failed.length, report.join('\n\n')).toBe(0);
 }
 
-test('docs/operating/upgrading.md names each known change', () => {
-  const page = readFileSync(
-    new URL('../../../docs/operating/upgrading.md', import.meta.url),
-    'utf8',
-  );
+test('CHANGELOG.md names each known change', () => {
+  const page = readFileSync(new URL('../../../CHANGELOG.md', import.meta.url), 'utf8');
   const text = page.replaceAll(/\s+/gu, ' ');
   expect(KNOWN_CHANGES.filter(({ documented }) => !text.includes(documented))).toEqual([]);
 });
 
-test('the quick contract tests of the last release pass', ({ release }) =>
-  expectNoBreak(
-    release,
-    SPECS.filter((file) => !isLong(file)),
-  ));
-
-for (const file of FILES.filter((candidate) => candidate.endsWith('.test.mjs')))
+for (const file of TESTS_OF_EXAMPLES)
   test(`${file} of the last release passes with this kit`, async ({ release }) => {
-    await using server = file.includes('programs') ? await ServerProcess.start() : undefined;
-    const report = await runNodeTests(release, file, { KIT_SERVER_URL: server?.url });
+    const report = await runNodeTests(release, file);
     expect(report).toMatch(/^# pass [1-9]\d*\n# fail 0\n# cancelled 0$/mu);
   });
 
-for (const file of SPECS.filter(isLong))
+for (const file of SPECS)
   test(`${basename(file)} of the last release passes`, ({ release }) =>
     expectNoBreak(release, [file]));

@@ -1,14 +1,15 @@
 /**
- * Runs the last release's tests from its own files, so with its client package and its command, against this
- * checkout's server and test kit.
+ * Runs the last release's guides and examples from its own files, so with its clients and its command,
+ * against this checkout's server and test kit.
  */
 import { execFile } from 'node:child_process';
-import { cp, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { basename, join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite } from '@playwright/test/reporter';
 import { projectRoot, toolchainEnvironment } from '../../../tools/launch/toolchain.mjs';
-import { BUILT_KIT, ensureKitBuilt } from '../../../tools/launch/workspace.mjs';
+import { ensureKitBuilt } from '../../../tools/launch/workspace.mjs';
 import { checkOutLastRelease } from '../../cluster/last-release.ts';
 
 /** A change to a file of the release. */
@@ -46,32 +47,11 @@ const outputOf = (args: readonly string[], cwd: string, more: NodeJS.ProcessEnv)
     execFile(process.execPath, args, options, (_error, stdout, stderr) => resolve(stdout + stderr));
   });
 
-/** `cluster local` is part of the server, so the release's command lines go to this checkout's launcher. */
-const THIS_LAUNCHER: Replacement = {
-  file: 'e2e/cluster/local-command.ts',
-  was: 'cwd: PROJECT, env,',
-  now: `cwd: ${JSON.stringify(projectRoot)},
-    env: { ...env, STORMGLASS_E2E_SERVER: ${JSON.stringify(relative(projectRoot, SERVER))} },`,
-};
-
-/** `backup` and `restore` are part of the server, and the release's own refuse a newer data format. */
-const THIS_BACKUP: Replacement = {
-  file: 'e2e/contract/waits.long.spec.ts',
-  was: "join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts')",
-  now: JSON.stringify(join(projectRoot, 'apps/server/src/commands/backup-main.ts')),
-};
-
-const THIS_BACKUP_OF_FILES: Replacement = {
-  file: 'e2e/contract/python/files.ts',
-  was: "join(import.meta.dirname, '../../../apps/server/src/commands/backup-main.ts')",
-  now: THIS_BACKUP.now,
-};
-
-/** `init` writes the Python package together with the kit that it speaks to, so both stay the release's. */
-const ITS_PYTHON_KIT: Replacement = {
-  file: 'apps/cli/src/commands/init.mjs',
-  was: "existsSync(fresh) ? readFileSync(fresh) : template('kit/testing.mjs')",
-  now: "template('kit/released.mjs')",
+/** The release's `stormglass/testing` and its `init` then take this checkout's kit. */
+const THIS_KIT: Replacement = {
+  file: 'apps/cli/src/kit/locate-kit.mjs',
+  was: "'../../../../tools/launch/kit/locate-kit-main.mjs'",
+  now: JSON.stringify(pathToFileURL(join(projectRoot, 'tools/launch/kit/locate-kit-main.mjs'))),
 };
 
 async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
@@ -90,23 +70,9 @@ async function linkToolchain(folder: string): Promise<void> {
 
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
-    for (const replacement of [
-      THIS_LAUNCHER,
-      THIS_BACKUP,
-      THIS_BACKUP_OF_FILES,
-      ITS_PYTHON_KIT,
-      ...replacements,
-    ])
-      await replaceIn(folder, replacement);
+    for (const replacement of [THIS_KIT, ...replacements]) await replaceIn(folder, replacement);
     await linkToolchain(folder);
-    // Or its `init` would build the release's kit over this one.
-    await rm(join(folder, 'tools/kit'), { recursive: true });
     await ensureKitBuilt();
-    const kit = join(folder, 'apps/cli/template/kit');
-    await rename(join(kit, 'testing.mjs'), join(kit, 'released.mjs'));
-    // Its examples import the kit in git, and the kit's own tests a fresh one.
-    for (const file of [join(kit, 'testing.mjs'), join(folder, BUILT_KIT)])
-      await cp(join(projectRoot, BUILT_KIT), file);
   });
 
 /** @param file the spec, which may take its tests from other files */
@@ -150,8 +116,5 @@ export async function runContractTests(
 }
 
 /** The report, in TAP, of a file for `node --test`. */
-export const runNodeTests = (
-  folder: string,
-  file: string,
-  env: NodeJS.ProcessEnv,
-): Promise<string> => outputOf(['--test', '--test-reporter=tap', file], folder, env);
+export const runNodeTests = (folder: string, file: string): Promise<string> =>
+  outputOf(['--test', '--test-reporter=tap', file], folder, {});
