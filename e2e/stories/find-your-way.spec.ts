@@ -51,9 +51,7 @@ test('every page has the same sections and theme switch', async ({ page }) => {
     await page.getByRole('article').getByRole('link', { name: 'Named tokens' }).first().click();
     await expect(page).toHaveURL('/manual/operating/access#named-tokens');
     await expect(page.getByRole('heading', { name: 'Named tokens' })).toBeInViewport();
-    // An address from before the folders, whose section has left its page.
-    await page.goto('/manual/protocol#validation');
-    await expect(page).toHaveURL('/manual/internals/commits#validation');
+    await page.goto('/manual/internals/commits#validation');
     await expect(page.getByRole('heading', { name: 'Validation' })).toBeInViewport();
     const contents = page.getByRole('navigation', { name: 'Manual' });
     await contents.getByText('Start', { exact: true }).click();

@@ -109,8 +109,10 @@ test('a function’s settings apply immediately, by keyboard, and each field is 
   await api.putFunction(name, 'export default (price, count) => price * count');
   await api.putDag(name, { nodes: [{ id: 'sum', function: name }] });
 
-  await test.step('the address of the former dialog leads to the example', async () => {
-    await studio.openDag(`${name}?open=input`);
+  await test.step('the menu of Run leads to the example', async () => {
+    await studio.openDag(name);
+    await page.getByTestId('run-menu').click();
+    await page.getByTestId('run-options').click();
     await expect(page.getByTestId('argument-sum-price')).toBeFocused();
     await page.getByTestId('argument-sum-count').fill('[1, 2]');
   });

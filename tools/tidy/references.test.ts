@@ -23,7 +23,7 @@ test('the README links to the manual, that to its index, and that to every page 
     (path) => /(?<=^docs\/)(?:[^/]+\/)?[^/]+$/u.exec(path) ?? [],
   );
   const unlisted = manual.filter((name) => !fileText('docs/tasks.md').includes(`(${name})`));
-  expect(unlisted).toEqual(['README.md', 'tasks.md', 'upgrading.md']);
+  expect(unlisted).toEqual(['README.md', 'tasks.md']);
 });
 
 test.each([

@@ -16,7 +16,7 @@ const hostsIn = (text) => JSON.parse(text).hosts;
  * @param {string} text the server's answer
  * @returns {string[]}
  */
-const harmlessIn = (text) => JSON.parse(text).harmless ?? [];
+const harmlessIn = (text) => JSON.parse(text).harmless;
 
 /**
  * An entry as the server lists it, so that `host remove` takes what `host add` took.

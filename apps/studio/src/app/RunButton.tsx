@@ -9,7 +9,6 @@ import {
   SquarePlay,
   Terminal,
 } from 'lucide-react';
-import { useEffect } from 'react';
 import { useLocation } from 'wouter';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { liveAddress, racesAddress } from '../base/address/addresses.ts';
@@ -56,12 +55,6 @@ export function RunButton() {
   const { open } = useAddressQuery();
   const isDraft = useIsDraft();
   const { dag, functions, form, problem, run, ...state } = useRunForm();
-  // Earlier releases had dialogs at these addresses.
-  useEffect(() => {
-    if (open !== 'input' && open !== 'options') return;
-    openPanel(START, open === 'input' ? 'example' : open);
-    close();
-  }, [open]);
   const hasPython = useHasPython(dag.nodes);
   const isUnusual = form.continuesSession || !form.traces;
   const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);

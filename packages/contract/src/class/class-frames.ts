@@ -15,7 +15,7 @@ export const classUpFrames = [
   z.strictObject({
     type: z.literal('follow'),
     since: count.optional(),
-    /** Also asks for `rounds` frames, which earlier clients cannot read. */
+    /** Also asks for `rounds` frames. */
     rounds: z.boolean().optional(),
   }),
   z.strictObject({

@@ -22,7 +22,7 @@ export interface ReadBeforeWrite extends Pick<
 export interface CommittedWrite {
   readonly invocation: string | undefined;
   readonly version: VersionVector;
-  /** `undefined` for a write that changed nothing, in the events of earlier releases. */
+  /** `undefined` if the stored event has none. Such a write changed nothing. */
   readonly etag: string | undefined;
   readonly preview: string | undefined;
   /** `unknown` for an untraced write, which shows only in the state that the next write met. */

@@ -148,7 +148,7 @@ export const condition = z.object({
 export type Condition = z.infer<typeof condition>;
 
 export const clusterStatus = z.object({
-  /** The release of the answering machine, such as `1.0.0`. Releases before that one leave it out. */
+  /** The release of the answering machine. Only in the space `main`. */
   version: z.string().optional(),
   /** ISO 8601. */
   startedAt: z.string(),

@@ -44,7 +44,6 @@ const edgeOptions = {
   required: z.boolean().optional(),
 };
 
-// These two are unions, so that OpenAPI still has the shapes that earlier releases promised.
 export const dagNode: z.ZodType<DagNode, DagNode> = z.union([
   z.object({ id: z.string(), function: z.string(), ...nodeOptions }),
   z.object({ id: z.string(), dag: z.string(), ...nodeOptions }),
@@ -60,17 +59,16 @@ export const dagNode: z.ZodType<DagNode, DagNode> = z.union([
   }),
 ]);
 
-export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.union([
-  z.object({ from: z.string(), to: z.string(), parameter: z.string(), ...edgeOptions }),
-  z.object({ from: z.string(), to: z.string(), ...edgeOptions }),
-]);
-
-const dagEdgeBody = z.strictObject({
+const edgeFields = {
   from: z.string(),
   to: z.string(),
   parameter: z.string().optional(),
   ...edgeOptions,
-});
+};
+
+export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.object(edgeFields);
+
+const dagEdgeBody = z.strictObject(edgeFields);
 
 const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(max);
 

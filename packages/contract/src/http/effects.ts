@@ -42,7 +42,7 @@ const requestEffect = z.object({
   outcomes: z.array(
     z.object({ status: z.number().optional(), error: z.string().optional(), count: z.number() }),
   ),
-  /** How many of them had each `delivery`. Absent in the answers of 1.2.0 and earlier. */
+  /** How many of them had each `delivery`. */
   deliveries: z.record(z.enum(deliveries), z.number()).optional(),
   /** Its host is listed as harmless. */
   isHarmless: z.boolean().optional(),
@@ -50,7 +50,7 @@ const requestEffect = z.object({
   invocations: z.array(z.string()),
   /**
    * The key of an unsafe request. `unproven`: it is unchanged so far, but nothing shows that a retry keeps
-   * it. `unknown`: an earlier release has recorded the request.
+   * it. `unknown`: the request's record does not have its key.
    */
   idempotencyKey: z.enum(['constant', 'unproven', 'changed', 'none', 'unknown']).optional(),
   /** No checkpoint has followed it, so a retry makes its call again. */

@@ -30,7 +30,7 @@ export const indexDetail = z.object({
   prefix: z.string(),
   fields: z.array(z.string()),
   status: z.enum(['building', 'ready']),
-  /** Brackets in its fields are read as a path. An index of release 1.1.0 takes them for part of a name. */
+  /** Brackets in its fields are read as a path. An index without this takes them for part of a name. */
   readsBrackets: z.literal(true).optional(),
   /** In the answer to a `PUT`. */
   warnings: z.array(declarationWarning).optional(),

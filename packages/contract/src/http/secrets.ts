@@ -24,7 +24,6 @@ export const outboundHostsBody = z.strictObject({
 });
 export const outboundHostList = z.object({
   hosts: z.array(z.string()),
-  /** Absent in the answers of 1.2.0 and earlier. */
   harmless: z.array(z.string()).optional(),
 });
 export type OutboundHostList = z.infer<typeof outboundHostList>;

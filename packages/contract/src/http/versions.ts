@@ -12,7 +12,7 @@ export const versionList = z.object({
       version: z.number(),
       /** The oldest of the equal versions that end with `version`; absent if there is just that one. */
       firstVersion: z.number().optional(),
-      /** ISO 8601; absent if saved by a release without version history. */
+      /** ISO 8601; absent if the time was not recorded. */
       savedAt: z.string().optional(),
       /** The named token that has saved it. */
       actor: z.string().optional(),

@@ -373,7 +373,7 @@ export class RunDirectory {
     const cancelledRuns = found?.size === 0 ? undefined : found;
     const linked = retried === undefined ? undefined : await retries.sequels.ids();
     const retriedRuns = cancelledRuns === undefined ? linked : linked?.difference(cancelledRuns);
-    // Exclude superseded runs, because scripts and older commands retry whatever this filter finds.
+    // Exclude superseded runs, because scripts retry whatever this filter finds.
     const superseded = retried === false ? await this.groups.supersededRuns() : undefined;
     const isSettled = retried === true || dismissed === true;
     return {

@@ -267,7 +267,7 @@ export class Autoscaler {
     if (actions.length > 0) this.#decided = wanted;
     for (const action of actions) this.#note({ ...action, at: this.#now(), wanted });
     const { cluster } = this.#deps;
-    // Nothing acts on a single server's plan, and logging it would give released viewers a gap under load.
+    // Nothing acts on a single server's plan, so it is not logged.
     if (cluster.machines.isAlone) return;
     if (this.#decided !== undefined) this.#records.saveWanted(this.#decided).catch(this.#warn);
     if (actions.length === 0) return;

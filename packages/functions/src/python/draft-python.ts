@@ -51,7 +51,7 @@ export async function draftPython(
   const locked = await interpreter.lock(body);
   if (!locked.ok) return locked;
   const { exportName, form, isHandler, parameters, cloudPosition } = entry.value;
-  // An older client replaces a file that it knows only as text, and the other blobs stay.
+  // A text replaces the blob of the same path, and the other blobs stay.
   const textPaths = new Set(Object.keys(files).map((path) => posix.normalize(path)));
   const blobs = Object.fromEntries(
     Object.entries(body.blobs ?? {}).filter(([path]) => !textPaths.has(posix.normalize(path))),

@@ -13,7 +13,6 @@ import { plainText } from '../format/prose.ts';
 import { copyAt, isCounter, STORE, type StoryWrite, writesOf } from '../story/key-states.ts';
 import type { PlayedStory } from '../story/played-story.ts';
 import type { Findings } from './findings.ts';
-import { releasedProcessName, releasedVersionText } from './released-notation.ts';
 
 interface ShownVersions extends VersionsBlock {
   /** The number of the story's lines up to the end of the step. */
@@ -33,22 +32,16 @@ export function checkVersions(block: ShownVersions, played: PlayedStory, finding
   } else {
     for (const line of lines) {
       const write = writeOf(line.line, line.lineNumber, writes, findings);
-      if (write !== undefined)
-        checkText(line, [versionText(write.vector), releasedVersionText(write.vector)], findings);
+      if (write !== undefined) checkText(line, versionText(write.vector), findings);
     }
     checkOrder(block, writes, findings);
   }
 }
 
-/** @param texts the right text, and then its form in earlier releases */
-function checkText(
-  { line, gives, lineNumber }: StoryLine,
-  texts: readonly string[],
-  findings: Findings,
-): void {
+function checkText({ line, gives, lineNumber }: StoryLine, text: string, findings: Findings): void {
   const stated = gives?.replaceAll(' ', '');
-  if (stated !== undefined && texts.every((text) => text.replaceAll(' ', '') !== stated))
-    findings.add(lineNumber, `This is not what "${line}" has. Write "→ ${texts[0]}".`);
+  if (stated !== undefined && text.replaceAll(' ', '') !== stated)
+    findings.add(lineNumber, `This is not what "${line}" has. Write "→ ${text}".`);
 }
 
 function checkShares(
@@ -65,8 +58,7 @@ function checkShares(
     return;
   }
   const terms = shares.map(({ writer, amount }) => `${writer}: ${amount}`);
-  const released = shares.map(({ writer, amount }) => `${releasedProcessName(writer)}: ${amount}`);
-  checkText(stated, [terms.join(', '), released.toSorted().join(', ')], findings);
+  checkText(stated, terms.join(', '), findings);
 }
 
 function writeOf(

@@ -37,7 +37,7 @@ const isLink = (inline: Inline) => inline.kind === 'link';
 const isUnderlined = ({ type, token }: MarkdownNode): boolean =>
   type === 'heading' && token.markup === '-';
 
-/** Without `intro=1`, text that is followed by a link is a slide, as it was in 1.3.0. */
+/** Without `intro=1`, text that is followed by a link is a slide. */
 function asksForIntro(node: MarkdownNode): boolean {
   const [opening] = node.type === 'paragraph' ? inlinesIn(node) : [];
   return opening?.kind === 'link' && isIntroducedLink(opening.href);
@@ -49,7 +49,7 @@ interface Source {
   readonly width: number;
 }
 
-/** A block that has text and names none of the pictures is a listing, as it was in 1.3.0. */
+/** A block that has text and names none of the pictures is a listing. */
 function isPicture({ kind, info, lines }: Block): boolean {
   const isNamed = pictureNames.some((name) => name === info.toLowerCase().split(/[ ,]/u)[0]);
   return kind === 'picture' && (isNamed || lines.every(({ text }) => text === ''));

@@ -60,8 +60,8 @@ function parse(text: string, allowsFlaws: boolean): ParsedLesson {
 export const parseLesson = (text: string): ParsedLesson => parse(text, false);
 
 /**
- * Parses a lesson that is in use already, and so may have passed the check of an earlier release. That
- * allowed flaws, and counted what stands in comments.
+ * Parses a lesson that is in use already. A stored lesson must still open, so it may have flaws, and may
+ * depend on what stands in its comments.
  */
 export function parseStoredLesson(text: string): ParsedLesson {
   const parsed = parse(text, true);

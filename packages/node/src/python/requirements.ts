@@ -16,7 +16,7 @@ export interface Requirement {
   readonly isLocked?: boolean;
 }
 
-/** Whether these are installed as they are. An older client may have put a range among them. */
+/** Whether these are installed as they are. A client may have put a range among them. */
 export const isLock = (requirements: readonly Requirement[]): boolean =>
   requirements.every(({ isLocked }) => isLocked === true);
 

@@ -177,7 +177,7 @@ test('the header does not count for a read', async () => {
   expect([await get('a'), await get('b')]).toMatchObject([{ text: 'a' }, { text: 'b' }]);
 });
 
-test('an answer that an earlier release has stored for all callers still prevents a second run', async () => {
+test('an answer that is stored for all callers prevents a second run', async () => {
   await using server = await makeTestApp();
   const { serve, trigger } = endpointsOf(server.send);
   const base = await serve('hook', '() => "new"', BY_ID);

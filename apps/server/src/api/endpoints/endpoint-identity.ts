@@ -93,7 +93,7 @@ export async function resolveIdentity(
   const credentials = CREDENTIALS.map((name) => parts.headers().get(name) ?? null);
   // No header has a line break, so the key is none of the API's.
   const shared = `${ENDPOINT_KEY_PREFIX}${route.trigger.id}\n${sent.value}`;
-  // Earlier releases stored one answer for all callers, and a sender may still repeat such a request.
+  // A stored answer may be one for all callers, and a sender may still repeat its request.
   const earlier = await cluster.gateway.recall(shared);
   if (earlier !== undefined && (earlier.answer.failure === undefined || isFact(earlier.answer))) {
     const isPublic =
@@ -108,7 +108,7 @@ export async function resolveIdentity(
   const isByCredentials =
     ofCredentials === ofAll ||
     (apiKey === null && route.idempotencyPath === undefined) ||
-    // The release of format 12 has stored every answer under its credentials.
+    // A record of format 12 is always stored under its credentials.
     (await cluster.gateway.recall(ofCredentials)) !== undefined;
   if (isByCredentials) return succeed(identityWith(ofCredentials));
   if (apiKey !== null) return succeed(identityWith(ofAll));

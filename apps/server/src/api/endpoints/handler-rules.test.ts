@@ -48,9 +48,9 @@ test.each([
   expect(getsInBase64(own, FORM)).toBe(expected);
 });
 
-test('a handler that an earlier release has saved is called as it was', () => {
-  const released = handler('atob(event.body)', {});
-  expect([getsInBase64(released, FORM), answersNull(released)]).toEqual([false, false]);
+test('a stored handler without runsAs gets a form as text', () => {
+  const stored = handler('atob(event.body)', {});
+  expect([getsInBase64(stored, FORM), answersNull(stored)]).toEqual([false, false]);
 });
 
 test('a body of format 1.0 is JSON by default, except with the first adapter', () => {

@@ -72,9 +72,8 @@ const pythonReadsText = (code: string): boolean =>
 const takesBase64 = new WeakMap<FunctionDefinition, boolean>();
 
 /**
- * Whether a handler gets this body in base64 although it is text, as API Gateway sends a form. Earlier
- * releases sent text. A handler of theirs still gets that, as does one that reads its body and never
- * decodes it.
+ * Whether a handler gets this body in base64 although it is text, as API Gateway sends a form. A stored
+ * handler without `runsAs` gets text, as does one that reads its body and never decodes it.
  */
 export function getsInBase64(definition: FunctionDefinition, contentType = ''): boolean {
   if (definition.runsAs !== 'lambda' || !FORM_TYPE.test(contentType)) return false;

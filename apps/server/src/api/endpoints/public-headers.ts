@@ -1,7 +1,7 @@
 /**
  * Gives a function the address at which callers reach its endpoint
  * (docs/reference/endpoints.md#the-public-address).
- * Every form builds its URL from these headers, also in the artifacts that earlier releases have built.
+ * Every form builds its URL from these headers, whichever adapter its stored artifact has.
  */
 import { publicOriginOf } from '../../http/public-address.ts';
 

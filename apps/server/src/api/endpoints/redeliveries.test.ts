@@ -139,7 +139,7 @@ test('a superseded run links to the redelivery, and only an explicit retry runs 
   const redelivery = idOf(await shop.deliver(200));
   const run = await shop.get(`invocations/${failed}`);
   expect([run.status, run.supersededBy, run.group]).toEqual(['failed', redelivery, undefined]);
-  // Without `stableKeys` each delivery has its own keys, as in earlier releases.
+  // Without `stableKeys` each delivery has its own keys.
   expect(shop.keys.map((key) => key.slice(0, -25))).toEqual([failed, redelivery]);
   expect(await shop.retry(200, failed, { unlessSuperseded: true })).toMatchObject({
     status: 409,

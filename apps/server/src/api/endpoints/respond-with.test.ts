@@ -42,7 +42,7 @@ test.each([
   expect((await shop.get('keys/event')).value).toEqual(event);
 });
 
-test('without the setting, the result is the response as before', async () => {
+test('without the setting, the result is the response', async () => {
   await using shop = await start({ nodes: [KEEP] });
   expect((await shop.post({ statusCode: 404 })).status).toBe(404);
   expect((await shop.get('keys/event')).value).toBeUndefined();

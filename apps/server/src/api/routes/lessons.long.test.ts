@@ -38,7 +38,8 @@ test('a true lesson is stored, and deleting it brings back what it replaced', as
     ways: 4,
   });
   expect(await json('GET', '/lessons')).toMatchObject({
-    11: { ways: 30, isBuiltIn: true },
+    0: { id: 'why-a-cache' },
+    12: { ways: 30, isBuiltIn: true },
     15: { id: 'one-call', ways: 0 },
     17: added.json<object>(),
   });

@@ -124,7 +124,7 @@ test('lists, counts, To do and cancelling read no waiting run that they leave ou
   expect(counted.total).toBe(CROWD - 1);
 });
 
-test('the waiting runs of an earlier format are all listed, and get their index', async () => {
+test('waiting runs that are stored without their index are all listed, and get it', async () => {
   const before = await crowded();
   const { ownStore: store } = before.cluster;
   for (const { prefix } of [RECORDS.suspendedBy, RECORDS.suspendedIndexed])

@@ -95,12 +95,11 @@ export class LessonStore {
   }
 
   #readBuiltIn(): ReadonlyMap<string, Entry> {
-    // Lesson 0 was released after lesson 14, and released programs may count on their places.
-    const placeOf = ({ lesson: { number = 0 } }: LessonFile) => (number === 0 ? 14.5 : number);
     this.#builtIn ??= new Map(
-      builtInLessons()
-        .toSorted((a, b) => placeOf(a) - placeOf(b))
-        .map((file) => [file.lesson.id, { ...file, digest: digestOf(file.text), isBuiltIn: true }]),
+      builtInLessons().map((file) => [
+        file.lesson.id,
+        { ...file, digest: digestOf(file.text), isBuiltIn: true },
+      ]),
     );
     return this.#builtIn;
   }

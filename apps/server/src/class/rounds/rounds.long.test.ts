@@ -72,7 +72,7 @@ test('200 phones lose updates for real, and none after either repair', async () 
   await using room = await classOf(200);
   const { phones } = room;
   const streams = await Promise.all(phones.map((phone) => phone.follow({ rounds: true })));
-  const ofEarlierRelease = await room.owner.follow();
+  const withoutRounds = await room.owner.follow();
 
   const first = await play(room, [...phones, ...phones], { consistency: 'causal' });
   expect(first.counts).toMatchObject({ waiting: 0, unjudged: 0, failed: 0 });
@@ -92,7 +92,7 @@ test('200 phones lose updates for real, and none after either repair', async () 
     expect(JSON.stringify(stream.all('rounds'))).not.toContain('Person');
     stream.socket.close();
   }
-  expect(ofEarlierRelease.all('rounds')).toEqual([]);
+  expect(withoutRounds.all('rounds')).toEqual([]);
 
   const { update, serializable } = await draftsIn(room);
   for (const [buyers, draft] of [

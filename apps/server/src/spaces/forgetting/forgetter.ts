@@ -158,7 +158,7 @@ export class Forgetter {
       await cluster.ownStore.save([{ key: INTENT_KEY, bytes: this.#codec.encode(intent) }]);
       await this.#erase(intent);
     }
-    // Every client reads `unfinished`, but older ones know no `kept`.
+    // The field `unfinished` already tells of those runs.
     const keptCount = (found.counts.kept ?? [])
       .filter(({ reason }) => reason !== 'unfinished')
       .reduce((sum, { count }) => sum + count, 0);

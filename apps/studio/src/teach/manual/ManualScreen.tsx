@@ -1,6 +1,6 @@
 /** A page of the manual. It comes with the studio, so it needs no internet. */
 import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef } from 'react';
-import { Link, Redirect } from 'wouter';
+import { Link } from 'wouter';
 import { navigate, useLocationProperty } from 'wouter/use-browser-location';
 import { manualAddress } from '../../base/address/addresses.ts';
 import { inThisSpace } from '../../base/address/space-address.ts';
@@ -8,7 +8,7 @@ import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { ALL_PAGES, AllPages, FolderPages } from './AllPages.tsx';
 import { Contents } from './Contents.tsx';
-import { folders, movedAddresses, pageTexts, pictureUrls } from './manual-files.ts';
+import { folders, pageTexts, pictureUrls } from './manual-files.ts';
 import { fileOfPage } from './parse-page.ts';
 import { type ManualFiles, type RenderedPage, renderPage } from './render-page.ts';
 import { Search } from './Search.tsx';
@@ -79,7 +79,7 @@ function contentOf(page: string, text: RenderedPage | undefined): readonly [stri
   return ['Manual', <NoPage key="none" />];
 }
 
-function ManualPage({ page }: { readonly page: string }) {
+export function ManualScreen({ page }: { readonly page: string }) {
   const text = useMemo(() => renderedOf(page), [page]);
   const isSearching = (useAddressQuery()['q'] ?? '').trim() !== '';
   const [title, content] = contentOf(page, text);
@@ -91,11 +91,4 @@ function ManualPage({ page }: { readonly page: string }) {
       </div>
     </Page>
   );
-}
-
-export function ManualScreen({ page }: { readonly page: string }) {
-  const hash = useLocationProperty(() => location.hash);
-  const moved = movedAddresses.find({ page, hash });
-  if (moved === undefined) return <ManualPage page={page} />;
-  return <Redirect to={manualAddress(moved.page) + location.search + moved.hash} replace />;
 }

@@ -1,6 +1,5 @@
 /** The manual's pages and pictures by their paths in the repository, and the release that they describe. */
 import { foldersOf } from './folders.ts';
-import { MovedAddresses } from './moved-addresses.ts';
 
 const byPath = <T>(found: Record<string, T>): ReadonlyMap<string, T> =>
   new Map(Object.entries(found).map(([path, value]) => [path.replace(/^(?:\.\.\/)+/u, ''), value]));
@@ -10,8 +9,6 @@ export const pageTexts = byPath(
   import.meta.glob<string>(
     [
       '../../../../../docs/**/*.md',
-      // A signpost for readers of the repository. In the studio, its address leads to the page itself.
-      '!../../../../../docs/upgrading.md',
       '../../../../../packages/client/README.md',
       '../../../../../SECURITY.md',
     ],
@@ -20,16 +17,6 @@ export const pageTexts = byPath(
 );
 
 export const folders = foldersOf(pageTexts);
-
-const [movedTable = ''] = Object.values(
-  import.meta.glob<string>('../../../../../docs/moved.txt', {
-    query: '?raw',
-    import: 'default',
-    eager: true,
-  }),
-);
-
-export const movedAddresses = new MovedAddresses(movedTable);
 
 export const pictureUrls = byPath(
   import.meta.glob<string>('../../../../../docs/images/**/*.{png,svg}', {

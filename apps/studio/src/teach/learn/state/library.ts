@@ -42,10 +42,7 @@ export const libraryStore = createStore<Library>(() => ({
 /** Without an answer from the server, the list stays as it is. */
 export async function refreshList(): Promise<void> {
   const response = await call<ListedLesson[]>('GET', '/lessons');
-  if (!response.ok) return;
-  // The server lists its lesson 0 after lesson 14.
-  const isFirst = ({ id }: ListedLesson) => Number(id === shippedLessons[0]?.id);
-  libraryStore.setState({ list: response.value.toSorted((a, b) => isFirst(b) - isFirst(a)) });
+  if (response.ok) libraryStore.setState({ list: response.value });
 }
 
 export async function refreshLectures(): Promise<void> {
