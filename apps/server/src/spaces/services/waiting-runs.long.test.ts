@@ -855,7 +855,9 @@ test('onFailure starts once with what was committed, follows a rename, and bars 
     type: 'function-in-use',
     dag: 'd',
   });
-  expect((await send('GET', 'dags/d')).onFailure).toEqual({ ...onFailure, function: 'giveBack' });
+  const renamed = { ...onFailure, function: 'giveBack' };
+  expect((await send('GET', 'dags/d')).onFailure).toEqual(renamed);
+  await send('PUT', 'dags/d', { ...APPROVAL, onFailure: renamed });
 
   const { dag, functions } = await send('GET', 'dags/d/bundle');
   expect(functions.map(({ name }) => name)).toEqual(['count', 'giveBack']);
