@@ -14,7 +14,6 @@ import {
   failureOfRefusal,
   keyAfterFailure,
   type RequestIdentity,
-  speaks,
   type StoreEntry,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -141,9 +140,7 @@ export class Retries {
     if (isRepeat) return this.#startWithOwnKey(newest, retry, caller);
     const superseded = await runs.supersessions.find(newest, deliveryKey);
     if (superseded !== undefined) return fail(supersededBy(superseded.by));
-    return speaks('shared-retry-keys', cluster.machines.view().protocol)
-      ? this.#startWithDeliveryKey(newest, retry, deliveryKey, caller)
-      : this.#startWithOwnKey(newest, retry, caller);
+    return this.#startWithDeliveryKey(newest, retry, deliveryKey, caller);
   }
 
   async #startWithOwnKey(

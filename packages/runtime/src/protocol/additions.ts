@@ -5,14 +5,9 @@
  */
 const ADDITIONS = {
   'definition-fields': {
-    protocol: 29,
+    protocol: 30,
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
-  },
-  'shared-retry-keys': {
-    protocol: 29,
-    reason:
-      "An older machine records a failed retry under its endpoint's key, so no redelivery would run.",
   },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
