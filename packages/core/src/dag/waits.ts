@@ -17,7 +17,7 @@ export const PAUSE = ':pause';
 export const ORIGIN_PATTERN = /^(?:\*|null|[A-Za-z][\w+.-]*:\/\/[!-)+-.0-~]+\/?)$/u;
 
 /** Whether one of the DAG's own nodes is a wait, or pauses between its rounds. */
-export const hasOwnWaits = ({ nodes }: Nodes): boolean =>
+const hasOwnWaits = ({ nodes }: Nodes): boolean =>
   nodes.some(({ wait, repeat }) => wait !== undefined || repeat?.waitMs !== undefined);
 
 /** Whether a run of the DAG can be suspended. */

@@ -15,16 +15,19 @@ const flows: readonly Dag[] = [
   { ...plain, nodes: [{ id: 'a', function: 'f', each: 'x' }], edges: [] },
 ];
 
-test('a stored flow lacks a field that earlier releases require, so that they cannot run it wrongly', () => {
-  expect(JSON.parse(encodeDag(plain))).toHaveProperty('nodes');
-  for (const flow of flows) expect(JSON.parse(encodeDag(flow))).not.toHaveProperty('nodes');
-  for (const dag of [plain, ...flows]) {
-    const write = {
+const decoded = (value: string) =>
+  decodeDag(
+    registerOf({
       writer: 'w',
       timestamp: 1,
       context: EMPTY_CLOCK,
       dependencies: NO_DEPENDENCIES,
-    };
-    expect(decodeDag(registerOf({ ...write, value: encodeDag(dag) }))).toEqual(dag);
-  }
+      value,
+    }),
+  );
+
+test.each([plain, ...flows])('a DAG is decoded as it was encoded (%#)', (dag) => {
+  expect(JSON.parse(encodeDag(dag))).toHaveProperty('nodes');
+  expect(decoded(encodeDag(dag))).toEqual(dag);
+  expect(decoded(encodeDag(dag).replace('"nodes"', '"flowNodes"'))).toEqual(dag);
 });
