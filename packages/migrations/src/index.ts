@@ -1,2 +1,2 @@
 export { migrateRenamedDagFields } from './definitions/renamed-dag-fields.ts';
-export { migrateConcern, migrateMark } from './runs/marks.ts';
+export { migrateConcern, migrateMark, migrateSavedAnswer } from './runs/marks.ts';

@@ -2,7 +2,7 @@
  * The stored records of an accepted invocation: its request or answer, and the responses to its `fetch`.
  */
 import { allLevels, mismatchRules } from '@stormglass/core';
-import { migrateConcern } from '@stormglass/migrations';
+import { migrateConcern, migrateSavedAnswer } from '@stormglass/migrations';
 import {
   hold,
   keyedRequest,
@@ -233,7 +233,7 @@ export const acceptedInvocation = z.object({
    * `workedMs` sums each segment's time from queueing to its end, and is first set at the first checkpoint.
    */
   times: z.object({ queuedMs: z.number().optional(), workedMs: z.number().optional() }).optional(),
-  answer: storedAnswer.optional(),
+  answer: z.preprocess(migrateSavedAnswer, storedAnswer).optional(),
   /**
    * Saved with the answer: how many resume values arrived early and were never used, and the path of the
    * first.

@@ -43,7 +43,7 @@ interface Run {
 }
 
 interface Ended extends Pick<InvocationAnswer, 'attempts' | 'failure'> {
-  readonly marked: Pick<InvocationAnswer, 'marks' | 'openMarks' | 'withdrawn' | 'repeatedRequest'>;
+  readonly marked: Pick<InvocationAnswer, 'marks' | 'openMarks' | 'withdrawn'>;
   /** The idempotency key of that try. A run gets a different key after a synchronous call times out. */
   readonly key: string;
 }
@@ -140,11 +140,11 @@ export class AssignedRuns {
     const invoked = this.#client.invokeUnlocked({ ...request, earlier });
     if (this.#running.get(id)?.isCancelled === true) this.#client.cancel(id);
     const answer = await invoked;
-    const { marks, openMarks, withdrawn, repeatedRequest } = answer;
+    const { marks, openMarks, withdrawn } = answer;
     this.#ended.delete(id);
     this.#ended.set(id, {
       key: assignment.identity.key,
-      marked: { marks, openMarks, withdrawn, repeatedRequest },
+      marked: { marks, openMarks, withdrawn },
       attempts: Math.max(attempts, answer.attempts),
       failure: answer.failure ?? (answer.checkpoint && CHECKPOINT_LOST),
     });

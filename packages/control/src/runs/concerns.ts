@@ -32,10 +32,10 @@ interface Accepted {
 }
 
 /** The fields of an answer that change its run's concerns. */
-export type Marked = Pick<InvocationAnswer, 'marks' | 'withdrawn' | 'repeatedRequest'>;
+export type Marked = Pick<InvocationAnswer, 'marks' | 'withdrawn'>;
 
-export const isMarked = ({ marks, withdrawn, repeatedRequest }: Marked): boolean =>
-  (marks ?? withdrawn ?? repeatedRequest) !== undefined;
+export const isMarked = ({ marks, withdrawn }: Marked): boolean =>
+  (marks ?? withdrawn) !== undefined;
 
 /**
  * Strips the marks from an answer that is recorded for its caller, because their messages contain keys and
@@ -134,25 +134,16 @@ export class Concerns {
     return String(JSON.parse(this.#deps.masking.inJson(id, JSON.stringify(text))));
   }
 
-  /**
-   * Masks the marks of an answer so that they can be stored. A machine on 1.2.0 sends only `repeatedRequest`.
-   */
-  maskedMarks(id: InvocationId, { marks, withdrawn, repeatedRequest: first }: Marked): Marked {
-    const all =
-      marks ??
-      (first && [
-        { ...first, message: causeAt(first.host), cases: [first.host], isAbandoned: false },
-      ]);
+  /** Masks the marks of an answer so that they can be stored. */
+  maskedMarks(id: InvocationId, { marks, withdrawn }: Marked): Marked {
     const hide = (text: string): string => this.masked(id, text);
     return {
-      marks: all?.map((concern) => ({
-        ...concern,
-        host: hide(concern.host),
-        message: hide(concern.message),
-        cases: marks ? concern.cases : [hide(concern.host)],
+      marks: marks?.map((mark) => ({
+        ...mark,
+        host: hide(mark.host),
+        message: hide(mark.message),
       })),
       withdrawn,
-      repeatedRequest: first && { ...first, host: hide(first.host) },
     };
   }
 

@@ -40,7 +40,7 @@ async function withRefusedMark(afterMs: number) {
   const [invoke, save] = [gateway.invokeUnlocked.bind(gateway), ownStore.save.bind(ownStore)];
   vi.spyOn(gateway, 'invokeUnlocked').mockImplementation(async (request) => ({
     ...(await invoke(request)),
-    repeatedRequest: { host: 'pay.example', node: 'f' },
+    marks: [{ host: 'pay.example', node: 'f', message: '', cases: ['a'], isAbandoned: false }],
   }));
   const saves = vi.spyOn(ownStore, 'save').mockImplementation(async (entries, removed) => {
     if (entries.some(({ key }) => key.startsWith(RECORDS.concerns.prefix)))

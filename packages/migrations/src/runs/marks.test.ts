@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { expectMigrationLaws } from '../testkit/migration-laws.ts';
-import { migrateConcern, migrateMark } from './marks.ts';
+import { migrateConcern, migrateMark, migrateSavedAnswer, UNKNOWN_CASE } from './marks.ts';
 
 const MESSAGES = [
   ['An earlier attempt, try or run has sent a POST', true],
@@ -35,4 +35,21 @@ test('migrating a mark or a concern twice equals migrating it once', () => {
   );
   expectMigrationLaws(migrateMark, records);
   expectMigrationLaws(migrateConcern, records);
+});
+
+const repeatedRequest = { host: 'bank', node: 'pay' };
+const CAUSE = 'The service at bank may not have acted exactly once.';
+
+test('the repeatedRequest of a saved answer becomes its mark, unless it has marks', () => {
+  expect(migrateSavedAnswer({ attempts: 1, repeatedRequest })).toEqual({
+    attempts: 1,
+    marks: [{ ...repeatedRequest, message: CAUSE, cases: [UNKNOWN_CASE], isAbandoned: false }],
+  });
+  const marks = [{ host: 'mail' }];
+  expect(migrateSavedAnswer({ marks, repeatedRequest })).toEqual({ marks });
+});
+
+test('migrating a saved answer twice equals migrating it once', () => {
+  const fields = { repeatedRequest: fc.constant(repeatedRequest), marks: fc.array(fc.object()) };
+  expectMigrationLaws(migrateSavedAnswer, fc.record(fields, { requiredKeys: [] }));
 });

@@ -10,6 +10,12 @@ const ABANDONED_OPENINGS = [
   'A fault has interrupted',
 ];
 
+/**
+ * The case of a finding of format 17, which recorded no ids. Its ending makes it count as a mismatch of the
+ * kind `unknown`, so nothing withdraws it.
+ */
+export const UNKNOWN_CASE = 'request unknown';
+
 /** Before format 19 a mark has no `isAbandoned`, and only its message tells. */
 export function migrateMark(mark: unknown): unknown {
   if (!hasFields(mark) || mark['isAbandoned'] !== undefined) return mark;
@@ -20,3 +26,18 @@ export function migrateMark(mark: unknown): unknown {
 
 export const migrateConcern = (concern: unknown): unknown =>
   hasFields(concern) && concern['type'] === 'repeated-request' ? migrateMark(concern) : concern;
+
+/**
+ * Migrates the answer in an accepted run's record, which holds the run's marks until its concerns are
+ * durable. Format 17 has `repeatedRequest` instead of `marks`, and formats 18 and 19 have both.
+ */
+export function migrateSavedAnswer(answer: unknown): unknown {
+  if (!hasFields(answer)) return answer;
+  const first = answer['repeatedRequest'];
+  if (!hasFields(first)) return answer;
+  const { repeatedRequest: _first, ...rest } = answer;
+  const { host, node } = first;
+  if (rest['marks'] !== undefined || typeof host !== 'string') return rest;
+  const message = `The service at ${host} may not have acted exactly once.`;
+  return { ...rest, marks: [{ host, node, message, cases: [UNKNOWN_CASE], isAbandoned: false }] };
+}

@@ -62,8 +62,6 @@ export const invocationAnswer = z.object({
    * requests.
    */
   openMarks: z.array(requestMark).optional(),
-  /** The first of `marks`, in the form that 1.2.0 writes and reads. */
-  repeatedRequest: z.object({ host: z.string(), node: z.string() }).optional(),
   /** Set once the run has called `cloud.commit()`, after which it must never run again. */
   commit: z
     .object({

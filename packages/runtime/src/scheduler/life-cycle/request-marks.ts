@@ -104,7 +104,6 @@ export function markedAnswer(
   const lines = marked.flatMap(({ line }) =>
     line ? { ...logLineOf(invocation, line.node, line.text), ...line } : [],
   );
-  const { host, node = '' } = marked.find(({ line }) => line?.repeatedRequest)?.mark ?? {};
   const openMarks = marksOfFindings({ mismatches: [], unaccounted: open }, false);
   const withdrawal: Warning = {
     ...logLineOf(invocation, '', withdrawalText(withdrawn)),
@@ -116,7 +115,6 @@ export function markedAnswer(
     answer: {
       ...answer,
       ...(marked.length > 0 && { marks: marked.map(({ mark }) => mark) }),
-      ...(host !== undefined && { repeatedRequest: { host, node } }),
       ...(withdrawn.length > 0 && { withdrawn }),
       ...(openMarks.length > 0 && { openMarks: openMarks.map(({ mark }) => mark) }),
     },

@@ -68,7 +68,6 @@ export const storedAnswer = z.object({
   marks: marks.optional(),
   withdrawn: z.array(z.string()).optional(),
   openMarks: marks.optional(),
-  repeatedRequest: z.object({ host: z.string(), node: z.string() }).optional(),
   commit: z
     .object({ id: z.string(), number: z.number(), runsOn: z.string().optional() })
     .optional(),
