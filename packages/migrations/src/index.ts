@@ -1,2 +1,3 @@
 export { migrateRenamedDagFields } from './definitions/renamed-dag-fields.ts';
 export { migrateConcern, migrateMark, migrateSavedAnswer } from './runs/marks.ts';
+export { migrateFinding, migrateKeptRequest, migrateKeyedRequests } from './runs/keyed-requests.ts';

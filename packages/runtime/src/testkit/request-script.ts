@@ -17,7 +17,7 @@
  *     checkpoint in=pay passed=a     A checkpoint inside the call `pay`, after the call `a` has ended
  *     end -> no mark                 The run succeeds (`cancel` cancels it). The result lists the kinds of
  *                                    any findings, as it also may after a checkpoint
- *     end without-receipts           The answer was stored by 1.2.0
+ *     end without-receipts           The stored answer has no receipts
  */
 import { keyOrigins, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';

@@ -1,6 +1,6 @@
 /**
  * The repeat guard's record of a keyed request that the run has sent, and its conversion to and from the
- * stored form. The stored fields keep the names that they had in the release that added them.
+ * stored form. Some stored fields have other names.
  */
 import { tagOfText } from '@stormglass/core';
 import type {
@@ -88,7 +88,7 @@ export function fromStored(stored: KeptRequest): EarlierRequest {
       effect: effectOf(outcome === 'refused' ? 'rejected' : outcome, denial),
       reply: isUnheard === true ? 'missed' : 'received',
       account: accountOf({
-        isAccountedFor: isAccounted ?? committed !== undefined,
+        isAccountedFor: isAccounted,
         wasReported: isTold === true,
       }),
     },

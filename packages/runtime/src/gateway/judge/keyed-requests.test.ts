@@ -177,19 +177,16 @@ test.each([
   ['has asked and succeeded', true, false, []],
   ['has asked and failed', true, true, ['unanswered']],
   ['has not asked', false, false, ['open']],
-])(
-  'without receipts, as in an answer of 1.2.0, a retry that %s',
-  (_, hasAsked, hasFailed, kinds) => {
-    const requests = sent(LOST);
-    if (hasAsked) requests.noteClaim({ attempt: '2', of: ID, call: '', how: 'asked' });
-    const { unaccounted } = new RequestAccount(
-      requests,
-      { attempt: '2', hasFailed },
-      () => false,
-    ).findings();
-    expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
-  },
-);
+])('without receipts, a retry that %s', (_, hasAsked, hasFailed, kinds) => {
+  const requests = sent(LOST);
+  if (hasAsked) requests.noteClaim({ attempt: '2', of: ID, call: '', how: 'asked' });
+  const { unaccounted } = new RequestAccount(
+    requests,
+    { attempt: '2', hasFailed },
+    () => false,
+  ).findings();
+  expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
+});
 
 test('a mismatch stays with its request when the request is sent again, and is reported once per host', () => {
   const requests = sent();
@@ -205,6 +202,19 @@ test('a mismatch stays with its request when the request is sent again, and is r
     { key: 'a', isTold: true },
     { key: 'c', isTold: true },
   ]);
+});
+
+test("a host's reused response is kept beside its mismatch, also from a list of its own", () => {
+  const finding = { node: 'pay', method: 'POST', host: 'bank', key: 'k' };
+  const [moved, reused] = ['moved', 'reused-response'].map((kind) => ({
+    ...finding,
+    kind,
+    id: kind,
+  }));
+  const stored = new KeyedRequests(JSON.stringify({ findings: [moved, moved], reuses: [reused] }));
+  const end = { attempt: '1', hasFailed: false, checkpoint: new Map() };
+  const text = new RequestAccount(stored, end, () => false).textAfter();
+  expect(JSON.parse(text)).toEqual({ findings: [moved, reused] });
 });
 
 test('a lookup applies only to the requests that were sent before it and are still open', () => {
@@ -226,17 +236,20 @@ test('a lookup applies only to the requests that were sent before it and are sti
 test.each([
   ['repeated', []],
   [undefined, ['open']],
-])('a request that 1.2.0 has stored with committed: %s is marked as %j', (committed, kinds) => {
-  const requests = new KeyedRequests(
-    textOfKeyedRequests({ requests: [{ ...ANN, outcome: 'acted', committed }] }),
-  );
-  const { unaccounted } = new RequestAccount(
-    requests,
-    { attempt: '1', hasFailed: false, receipts: [] },
-    () => false,
-  ).findings();
-  expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
-});
+])(
+  'a stored request without isAccountedFor and with committed: %s is marked as %j',
+  (committed, kinds) => {
+    const requests = new KeyedRequests(
+      textOfKeyedRequests({ requests: [{ ...ANN, outcome: 'acted', committed }] }),
+    );
+    const { unaccounted } = new RequestAccount(
+      requests,
+      { attempt: '1', hasFailed: false, receipts: [] },
+      () => false,
+    ).findings();
+    expect(unaccounted.map(({ kind }) => kind)).toEqual(kinds);
+  },
+);
 
 test('a final rejection of a repeat stands, whatever the earlier request receives afterwards', () => {
   const requests = sent();

@@ -115,7 +115,7 @@ export class KeyedRequests {
 
   noteSending(ordinal: number, attempt: string, request: KeyedRequest): Sending {
     const known = this.#entries.get(idOfRequest(request));
-    const entry = known ?? this.#add({ ...request, outcome: 'unknown' });
+    const entry = known ?? this.#add({ ...request, outcome: 'unknown', isAccountedFor: false });
     const sending = {
       entry,
       keepsResponse: request.keepsResponse === true,

@@ -52,10 +52,19 @@ const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
 
 const asReported = (one: RequestFinding): RequestFinding => ({ ...one, isTold: true });
 
-function firstOfEachHost(findings: readonly RequestFinding[]): RequestFinding[] | undefined {
+function firstOfEachHost(findings: readonly RequestFinding[] = []): RequestFinding[] {
   const all = Array.from(Map.groupBy(findings, ({ host }) => host).values(), ([one]) => one ?? []);
-  const kept = all.flat().slice(0, MARKED_HOSTS_MAX);
-  return kept.length === 0 ? undefined : kept;
+  return all.flat().slice(0, MARKED_HOSTS_MAX);
+}
+
+/** A mark names the first mismatch and the first reused response of its host, so both are kept. */
+function findingsToKeep(findings: readonly RequestFinding[]): RequestFinding[] | undefined {
+  const { mismatches, reuses } = Object.groupBy(findings, ({ kind }) =>
+    kind === 'reused-response' ? 'reuses' : 'mismatches',
+  );
+  return findings.length === 0
+    ? undefined
+    : [mismatches, reuses].flatMap((all) => firstOfEachHost(all));
 }
 
 export class RequestAccount {
@@ -87,7 +96,7 @@ export class RequestAccount {
   findings(): Findings {
     const { all, inherited } = this.#requests;
     // A retry is a different run, so each segment reports the mismatches of committed segments again.
-    const earlier = [...(inherited.findings ?? []), ...(inherited.reuses ?? [])];
+    const earlier = inherited.findings ?? [];
     const unaccounted = new Set(all.filter((one) => this.#needsPerson(one)));
     return {
       mismatches: [...this.#mismatches(), ...this.#reuses(), ...earlier.map(asReported)].filter(
@@ -105,7 +114,7 @@ export class RequestAccount {
   /** Serializes the requests for the next segment, or for a retry. */
   textAfter(more: Pick<KeptKeyedRequests, 'stopped'> = {}): string {
     const { all, inherited } = this.#requests;
-    const { findings = [], reuses = [] } = inherited;
+    const { findings = [] } = inherited;
     const calls = this.#calls;
     return textOfKeyedRequests({
       ...inherited,
@@ -116,8 +125,9 @@ export class RequestAccount {
               isAccountedFor: this.#hasCommittedAnswer(request),
             }))
           : this.#leftAt(calls),
-      findings: firstOfEachHost([...findings, ...(calls ? this.#mismatches() : [])]),
-      reuses: firstOfEachHost([...reuses, ...(calls ? this.#reuses() : [])]),
+      findings: findingsToKeep(
+        calls ? [...findings, ...this.#mismatches(), ...this.#reuses()] : findings,
+      ),
       accounted: calls === undefined ? inherited.accounted : this.#accountedIds(),
       stopped: more.stopped,
     });
@@ -162,7 +172,7 @@ export class RequestAccount {
 
   #hasCommittedAnswer(request: EarlierRequest): boolean {
     if (isAccountedFor(request.state) || this.#accountedBefore.has(request.id)) return true;
-    // An answer stored by 1.2.0 has no receipts, so every call of a committed attempt counts.
+    // If the receipts are unknown, every call of a committed attempt counts.
     if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(request);
     // Accept a receipt for `acted` too, since a full disk may have prevented the response from being
     // recorded.

@@ -4,7 +4,12 @@
  */
 import { keyOrigins, mismatchRules } from '@stormglass/core';
 import * as z from 'zod';
-import { migrateMark } from '@stormglass/migrations';
+import {
+  migrateFinding,
+  migrateKeptRequest,
+  migrateKeyedRequests,
+  migrateMark,
+} from '@stormglass/migrations';
 import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
 import { givenOutcomes } from './given.ts';
 import { fetchOutcome } from './outbound.ts';
@@ -104,11 +109,8 @@ const keptRequest = keyedRequest.extend({
    * answered 503.
    */
   denial: z.enum(['rejected', 'unavailable']).optional(),
-  /**
-   * The request needs no action. Records up to 1.2.0 lack this field, and it is then true for `committed`
-   * requests.
-   */
-  isAccountedFor: z.boolean().optional(),
+  /** The request needs no action. */
+  isAccountedFor: z.boolean(),
   /** A checkpoint has already reported the request, which gave its run an entry in *To do*. */
   isTold: z.boolean().optional(),
   /** Set if a checkpoint has committed a call that used the request. `call` then names that call. */
@@ -131,9 +133,10 @@ const requestFinding = z.object({
   node: z.string(),
   method: z.string(),
   host: z.string(),
-  /** The next three fields are absent in data from 1.2.0. `key` is the idempotency key as shown to users. */
-  id: z.string().optional(),
-  key: z.string().optional(),
+  id: z.string(),
+  /** The idempotency key as shown to users. Empty if it is unknown. */
+  key: z.string(),
+  /** Absent if it is unknown. */
   hasCallKey: z.boolean().optional(),
   otherKey: z.string().optional(),
   /** An earlier segment has already reported the finding. */
@@ -141,15 +144,17 @@ const requestFinding = z.object({
 });
 export type RequestFinding = z.infer<typeof requestFinding>;
 
-/** Each kind puts a run into *To do*, so no kind may be added for an edition that has been released. */
+const migratedFinding = z.preprocess(migrateFinding, requestFinding);
+
+/** Each kind puts a run into *To do*. */
 export const findingKinds = requestFinding.shape.kind.options;
 
 /** The repeat guard's findings at the end of a segment. */
 export const findings = z.object({
   /** Findings that no later segment can clear. */
-  mismatches: z.array(requestFinding),
+  mismatches: z.array(migratedFinding),
   /** The requests that need attention and whose calls cannot run again. */
-  unaccounted: z.array(requestFinding),
+  unaccounted: z.array(migratedFinding),
   /** The ids of requests that a checkpoint reported and that are now accounted for. */
   withdrawn: z.array(z.string()),
 });
@@ -175,7 +180,7 @@ export const segmentEnd = z.object({
   attempt: z.string(),
   checkpoint: givenOutcomes.optional(),
   hasFailed: z.boolean(),
-  /** The receipts that the attempt committed. Absent in an answer stored by 1.2.0. */
+  /** The receipts that the attempt committed. Absent if they are unknown. */
   receipts: z.array(z.string()).optional(),
 });
 export type SegmentEnd = z.infer<typeof segmentEnd>;
@@ -189,14 +194,9 @@ const stoppedRequest = z.object({
 export type StoppedRequest = z.infer<typeof stoppedRequest>;
 
 const keptKeyedRequests = z.object({
-  requests: z.array(keptRequest).default([]),
+  requests: z.array(z.preprocess(migrateKeptRequest, keptRequest)).default([]),
   /** The findings of committed segments. The run, or its retry, reports them again at its end. */
-  findings: z.array(requestFinding).optional(),
-  /**
-   * Likewise for findings of the kind `reused-response`. They are separate because 1.2.0 could not read them
-   * in `findings`.
-   */
-  reuses: z.array(requestFinding).optional(),
+  findings: z.array(migratedFinding).optional(),
   /** The ids of the most recent committed requests with a user-chosen key. Repeating them needs no action. */
   accounted: z.array(z.string()).optional(),
   /** Some requests are missing. */
@@ -212,7 +212,7 @@ export const NO_KEYED_REQUESTS = '{}';
 export const UNKNOWN_KEYED_REQUESTS = '{"isIncomplete":true}';
 
 export const parseKeyedRequests = (text: string | undefined): KeptKeyedRequests =>
-  keptKeyedRequests.parse(JSON.parse(text ?? NO_KEYED_REQUESTS));
+  keptKeyedRequests.parse(migrateKeyedRequests(JSON.parse(text ?? NO_KEYED_REQUESTS)));
 
 /** Drops the largest responses until `excess` characters have been saved. */
 function withFewerResponses(all: KeptRequest[], excess: number): KeptRequest[] {
@@ -239,7 +239,7 @@ const SHORTER: readonly ((all: KeptRequest[], excess: number) => KeptRequest[])[
   (all) => all.map((one) => ({ ...one, body: undefined })),
   withFewerResponses,
   (all) => all.map((one) => ({ ...one, url: '', idempotencyKey: '' })),
-  (all) => all.filter((one) => one.committed === undefined || one.isAccountedFor === false),
+  (all) => all.filter((one) => one.committed === undefined || !one.isAccountedFor),
 ];
 
 export function textOfKeyedRequests(kept: KeptKeyedRequests): string {
@@ -303,7 +303,7 @@ export function maskKeyedRequests(
   const hidden = (finding: RequestFinding): RequestFinding => ({
     ...finding,
     host: hide(finding.host),
-    key: finding.key && hide(finding.key),
+    key: hide(finding.key),
     otherKey: finding.otherKey && hide(finding.otherKey),
   });
   const { stopped } = kept;
@@ -315,7 +315,6 @@ export function maskKeyedRequests(
       response: isPlain(request.response) ? request.response : undefined,
     })),
     findings: kept.findings?.map(hidden),
-    reuses: kept.reuses?.map(hidden),
     stopped: stopped && {
       ...stopped,
       request: shown(stopped.request),

@@ -123,7 +123,7 @@ function markOf(host: string, first: RequestFinding, all: readonly RequestFindin
     host,
     node: topNodeOf(first.node),
     message: [...texts, harmlessRemedy(host)].join(' '),
-    cases: all.map(({ id = host }) => id).slice(-MARKED_CASES_MAX),
+    cases: all.map(({ id }) => id).slice(-MARKED_CASES_MAX),
     isAbandoned: first.kind === 'open',
   };
 }
