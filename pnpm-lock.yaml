@@ -923,6 +923,9 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@stormglass/node':
         specifier: workspace:*
         version: link:../node

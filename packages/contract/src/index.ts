@@ -114,7 +114,6 @@ export {
 } from './events/log-entry.ts';
 export { mergeFactsOf, operandFactsOf } from './events/merge-facts.ts';
 export { HitNumbers, NumberedHits } from './events/hit-numbers.ts';
-export { packReads, READ_SEPARATOR } from './events/packed-reads.ts';
 export {
   type PlainHit,
   type PlainHits,

@@ -11,7 +11,6 @@ import {
   type WorkerId,
 } from '@stormglass/core';
 import { cacheRead } from './cache-events.ts';
-import { countReadsIn, unpackReads } from './packed-reads.ts';
 import { becauseOf } from './read-sentences.ts';
 import {
   expandRunLine,
@@ -35,8 +34,8 @@ export interface LogEntry {
   readonly kind: EventKind | typeof RUN_LINE;
   readonly invocation: InvocationId | undefined;
   /**
-   * The number of events. Only a run line and packed reads may have more than 1, and of them `event` and
-   * `text` need {@link entriesOf} first.
+   * The number of events. Only a run line may have more than 1, and its `event` and `text` need
+   * {@link entriesOf} first.
    */
   readonly count: number;
   /** Set if `kind` is `run-line`. It has the text of every version that it names. */
@@ -138,7 +137,7 @@ class RemoteEvent implements LogEntry {
   readonly at: number;
   readonly kind: EventKind;
   readonly invocation: InvocationId | undefined;
-  readonly count: number;
+  readonly count = 1;
   readonly length: number;
   readonly mergedAt: StorageId | undefined;
   readonly worker: WorkerId;
@@ -156,7 +155,6 @@ class RemoteEvent implements LogEntry {
     this.at = at;
     this.kind = kind;
     this.invocation = invocation;
-    this.count = kind === 'cache.read' ? countReadsIn(text) : 1;
     this.length = text.length;
     const field = SPACE_FIELD.exec(text);
     this.space = space ?? field?.[1];
@@ -264,18 +262,12 @@ function eventOfRun(event: EmittedEvent): EmittedEvent {
 /** One entry for each event that this one stands for. */
 export function entriesOf(entry: LogEntry): readonly EventEntry[] {
   if (isOneEvent(entry)) return [entry];
-  const { at, invocation, read, space, line, worker = '' } = entry;
-  const events: readonly EncodedEvent[] =
-    line === undefined
-      ? unpackReads(entry.rawText()).map((text) => {
-          return { at, kind: 'cache.read', invocation, outcome: read?.outcome, text };
-        })
-      : expandRunLine(at, invocation ?? '', line);
+  const { at, invocation = '', space, line, worker = '' } = entry;
+  const events = line === undefined ? [] : expandRunLine(at, invocation, line);
   return events.map((event) => new RemoteEvent(entryOfRun({ ...event, space }), worker));
 }
 
-const isOneEvent = (entry: LogEntry): entry is EventEntry =>
-  entry.count === 1 && entry.kind !== RUN_LINE;
+const isOneEvent = (entry: LogEntry): entry is EventEntry => entry.kind !== RUN_LINE;
 
 type EntryText = Pick<EncodedEvent, 'kind' | 'invocation' | 'text'>;
 

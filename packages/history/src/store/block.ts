@@ -9,10 +9,10 @@ import {
   lineEvents,
   type LogEntry,
   PLAIN_HIT,
-  READ_SEPARATOR,
   RUN_LINE,
 } from '@stormglass/contract';
 import { type InvocationId, totalLength } from '@stormglass/core';
+import { PACKED_READ_SEPARATOR } from '@stormglass/migrations';
 import { isNoteId } from '@stormglass/runtime';
 import {
   type ClosedGroup,
@@ -134,8 +134,9 @@ export function keyTermsOfLines(slices: Iterable<readonly string[]>): readonly s
       const found = keyedLine.exec(line);
       if (found === null) continue;
       (found[1] === undefined ? changed : read).add(found[2] ?? '');
-      let at = found[1] === undefined ? -1 : line.indexOf(READ_SEPARATOR);
-      for (; at >= 0; at = line.indexOf(READ_SEPARATOR, at + 1)) read.add(keyAfter(line, at));
+      let at = found[1] === undefined ? -1 : line.indexOf(PACKED_READ_SEPARATOR);
+      for (; at >= 0; at = line.indexOf(PACKED_READ_SEPARATOR, at + 1))
+        read.add(keyAfter(line, at));
     }
   }
   return [

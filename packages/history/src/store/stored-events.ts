@@ -11,12 +11,12 @@ import {
   isHiddenInRunLines,
   lettersOf,
   lineEvents,
-  READ_SEPARATOR,
   RUN_LINE,
 } from '@stormglass/contract';
 import { recordOf, type RunRecord } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';
 // The history's thread loads only the limits, and none of the roles.
+import { unpackReads } from '@stormglass/migrations';
 import {
   ATTEMPT_TIMEOUT_MS_DEFAULT,
   REGISTRATION_PACE,
@@ -81,12 +81,12 @@ export function parseLine(
         )),
     };
   };
-  const [start = '', ...rests] = kind === 'cache.read' ? line.split(READ_SEPARATOR) : [line];
-  const shared = start.slice(start.indexOf('{'));
-  if (rests.length === 0) return [eventOf(Number(first), shared)];
-  const isInAll = start.includes(part);
-  return rests.flatMap((rest, index) =>
-    isInAll || rest.includes(part) ? eventOf(Number(first) + index, shared + rest) : [],
+  const textAt = line.indexOf('{');
+  const texts = kind === 'cache.read' ? unpackReads(line.slice(textAt)) : [line.slice(textAt)];
+  return texts.flatMap((text, index) =>
+    texts.length === 1 || (line.slice(0, textAt) + text).includes(part)
+      ? eventOf(Number(first) + index, text)
+      : [],
   );
 }
 

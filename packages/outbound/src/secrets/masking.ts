@@ -8,7 +8,6 @@ import {
   type EventOfRun,
   logEntry,
   type LogEntry,
-  packReads,
   RUN_LINE,
   RunLineWriter,
 } from '@stormglass/contract';
@@ -86,7 +85,7 @@ function joinedText(
   events: readonly LogEntry[],
   texts: readonly string[],
 ): string {
-  if (kind !== RUN_LINE) return texts.length === 1 ? texts.join('') : packReads(texts);
+  if (kind !== RUN_LINE) return texts.join('');
   const line = new RunLineWriter(at, { invocation });
   for (const [index, event] of events.entries()) {
     const masked: EventOfRun = JSON.parse(texts[index] ?? '');

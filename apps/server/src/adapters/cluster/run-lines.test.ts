@@ -1,4 +1,4 @@
-// A run line, and the packed reads of older data, read everywhere as if each event were an entry of its own.
+// A run line reads everywhere as if each event were an entry of its own. So do packed reads in the history.
 import {
   type EmittedEvent,
   encodedEntry,
@@ -53,7 +53,7 @@ function entryOf(event: EmittedEvent & EventOfRun, at = 5, text = JSON.stringify
   return encodedEntry({ at, kind, invocation, outcome, text }, 'w1');
 }
 
-/** As workers wrote them before format 14. */
+/** The hits of one get in one line, as some stored blocks have them. */
 function packedReadsOf({ shared, hits }: PlainHits): LogEntry {
   const rests = hits.map(({ key, rule, required, summary }) =>
     JSON.stringify({ key, rule, required, ...summary, found: summary.version }).slice(1),
@@ -88,25 +88,11 @@ function runLineOf(invocation: string): LogEntry {
 
 const singleHitsOf = (id: string) => readsOfHits(hitsOf(id)).map((read) => entryOf(read));
 
-const forms = [
-  {
-    name: 'run lines',
-    joined: RUNS.map(runLineOf),
-    single: RUNS.flatMap((id) => {
-      const [started, ...later] = aroundHits(id);
-      return [entryOf(started, 3), ...singleHitsOf(id), ...later.map((one) => entryOf(one, 8))];
-    }),
-    lastKind: 'function.finished',
-    found: [3, 3, 3, 3, 3, 3, 8, 15, 3, 3, 3, 5],
-  },
-  {
-    name: 'packed reads',
-    joined: RUNS.map((id) => packedReadsOf(hitsOf(id))),
-    single: RUNS.flatMap(singleHitsOf),
-    lastKind: 'cache.read',
-    found: [3, 3, 3, 3, 0, 0, 4, 12, 3, 0, 0, 4],
-  },
-];
+const joined = RUNS.map(runLineOf);
+const single = RUNS.flatMap((id) => {
+  const [started, ...later] = aroundHits(id);
+  return [entryOf(started, 3), ...singleHitsOf(id), ...later.map((one) => entryOf(one, 8))];
+});
 
 function logged(entries: readonly LogEntry[], capacity = 100) {
   const evicted: unknown[] = [];
@@ -118,22 +104,25 @@ function logged(entries: readonly LogEntry[], capacity = 100) {
   return { evicted, kept: seqs.map((seq) => [log.head(seq), JSON.parse(log.text(seq)!)]) };
 }
 
-function storeOf(entries: readonly LogEntry[]): BlockStore {
-  const log = new EventLog(eventBytesOf, 100);
+/** @param gap the number of events that each entry stands for beyond its `count` */
+function storeOf(entries: readonly LogEntry[], gap: number): BlockStore {
   const store = new BlockStore(new Database(':memory:', 2 ** 24));
   let block = new OpenBlock(1);
-  log.onAppend((entry) => block.addEvent(log.newest, entry));
+  let seq = 0;
   // The first block has met all versions already, and the second must not rely on that.
   for (const next of [2, 3]) {
-    for (const entry of entries) log.append(entry);
+    for (const entry of entries) {
+      block.addEvent(seq + entry.count, entry);
+      seq += entry.count + gap;
+    }
     store.append(block.close({ epochMs: 0, closedMs: next, driftMs: 0, lastOrdinal: 0 }));
     block = new OpenBlock(next);
   }
   return store;
 }
 
-function searched(entries: readonly LogEntry[]) {
-  const store = storeOf(entries);
+function searched(entries: readonly LogEntry[], gap = 0) {
+  const store = storeOf(entries, gap);
   const parts = [' i2 {', ' cache.read ', SIBLINGS_FIELD, '"dropped":true', '"operation":"put"'];
   const found: Iterable<StoredEvent>[] = [
     ...[...KEYS, 'far'].map((key) => eventsOfKey(store, 'read', key, { first: 2, last: 2 })),
@@ -144,12 +133,12 @@ function searched(entries: readonly LogEntry[]) {
   return found.map((events) => Array.from(events, ({ record, timeUs }) => [timeUs, record()]));
 }
 
-describe.each(forms)('$name', ({ joined, single, lastKind, found }) => {
+describe('run lines', () => {
   test.each([1, 3, 6, 100])('a log of %i events has each event, and evicts each', (capacity) => {
     expect(logged(joined, capacity)).toEqual(logged(single, capacity));
     expect(logged(joined, capacity).kept.at(-1)).toMatchObject([
-      { kind: lastKind },
-      { seq: single.length, kind: lastKind },
+      { kind: 'function.finished' },
+      { seq: single.length, kind: 'function.finished' },
     ]);
   });
 
@@ -166,6 +155,17 @@ describe.each(forms)('$name', ({ joined, single, lastKind, found }) => {
 
   test('the history finds each event, as it does in a block with a line for each', () => {
     expect(searched(joined)).toEqual(searched(single));
-    expect(searched(joined).map(({ length }) => length)).toEqual(found);
+    expect(searched(joined).map(({ length }) => length)).toEqual([
+      3, 3, 3, 3, 3, 3, 8, 15, 3, 3, 3, 5,
+    ]);
   });
+});
+
+test('the history finds each of the packed reads in a stored block', () => {
+  const found = searched(
+    RUNS.map((id) => packedReadsOf(hitsOf(id))),
+    KEYS.length - 1,
+  );
+  expect(found).toEqual(searched(RUNS.flatMap(singleHitsOf)));
+  expect(found.map(({ length }) => length)).toEqual([3, 3, 3, 3, 0, 0, 4, 12, 3, 0, 0, 4]);
 });
