@@ -19,7 +19,7 @@ export const fetchFinished = z.object({
    * and a fault has left its outcome unknown.
    */
   error: z.string().optional(),
-  /** The sender's verdict on it. Absent with `notSent`, and if it was not recorded. */
+  /** The sender's verdict on it. Absent with `notSent`. */
   delivery: z.enum(deliveries).optional(),
   /** The size of the response's body. */
   bytes: z.number(),

@@ -138,7 +138,7 @@ function requestLogOf(
         idempotencyKey: key = '',
         status,
         error = 'unanswered',
-        delivery,
+        delivery = 'unknown',
       }) => ({
         ...{ node, method, url, key, delivery },
         outcome: status ?? error,

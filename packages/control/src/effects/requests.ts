@@ -2,7 +2,7 @@
  * Counts the requests that a family has sent, over all attempts, tries and retries.
  */
 import type { RecordOf, RequestEffect } from '@stormglass/contract';
-import { countDeliveries, deliveryOf } from '@stormglass/core';
+import { countDeliveries } from '@stormglass/core';
 import { hostOfUrl, isSafeRequest } from '@stormglass/runtime';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { keyJudgeOf, type KeyUse } from './idempotency-keys.ts';
@@ -152,9 +152,7 @@ export function requestsOf(
       ...(uncounted.has(node) && { isLowerBound: true }),
       ...(own.length < sent.length && { byDryRuns: sent.length - own.length }),
       outcomes: outcomesOf(sent),
-      deliveries: countDeliveries(
-        sent.map(({ event }) => deliveryOf({ ...event, code: event.error })),
-      ),
+      deliveries: countDeliveries(sent.map(({ event }) => event.delivery ?? 'unknown')),
       ...(isHarmless(hostOfUrl(url)) && { isHarmless: true }),
       invocations: [...new Set(sent.map(({ invocation }) => invocation))],
       idempotencyKey: isSafe ? undefined : judge(sent),

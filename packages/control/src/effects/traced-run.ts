@@ -50,10 +50,7 @@ export const attemptOf = ({ segment = 1, attempt }: OfAttempt): string => `${seg
  */
 export function mayLackLastEvents(events: readonly EventRecord[]): boolean {
   const ends = events.filter((event) => event.kind === 'invocation.finished');
-  // Up to 1.2.0 such an event lacked `heardFrom`, whether or not the run had sent anything.
-  const saysSo = (end: (typeof ends)[number]): boolean =>
-    end.mayLackRequests ?? (end.error !== undefined && end.heardFrom === undefined);
-  return ends.length > 0 && ends.every(saysSo);
+  return ends.length > 0 && ends.every(({ mayLackRequests }) => mayLackRequests === true);
 }
 
 /** Renumbers attempts so that they keep increasing. After a server restart, a segment counts from 1 again. */

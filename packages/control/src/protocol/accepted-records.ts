@@ -2,7 +2,7 @@
  * The stored records of an accepted invocation: its request or answer, and the responses to its `fetch`.
  */
 import { allLevels, mismatchRules } from '@stormglass/core';
-import { migrateConcern, migrateSavedAnswer } from '@stormglass/migrations';
+import { migrateConcern, migrateFetchOutcome, migrateSavedAnswer } from '@stormglass/migrations';
 import {
   hold,
   keyedRequest,
@@ -351,7 +351,7 @@ export const sendingDryRuns = z.array(
 );
 export type SendingDryRun = z.infer<typeof sendingDryRuns>[number];
 
-const delivery = z.enum(deliveries).optional();
+const delivery = z.enum(deliveries);
 
 export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   key: z.string(),
@@ -381,20 +381,23 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   isUnheard: z.boolean().optional(),
   shield: z.string().optional(),
   returned: z.object({ node: z.string(), value: z.string() }).optional(),
-  outcome: z.discriminatedUnion('type', [
-    z.object({
-      type: z.literal('response'),
-      status: z.number(),
-      statusText: z.string(),
-      url: z.string(),
-      isRedirected: z.boolean(),
-      becameGetAt: z.number().optional(),
-      headers: z.array(z.tuple([z.string(), z.string()])),
-      body: z.string(),
-      isBase64Encoded: z.boolean(),
-      bytes: z.number(),
-      delivery,
-    }),
-    z.object({ type: z.literal('error'), code: z.string(), message: z.string(), delivery }),
-  ]),
+  outcome: z.preprocess(
+    migrateFetchOutcome,
+    z.discriminatedUnion('type', [
+      z.object({
+        type: z.literal('response'),
+        status: z.number(),
+        statusText: z.string(),
+        url: z.string(),
+        isRedirected: z.boolean(),
+        becameGetAt: z.number().optional(),
+        headers: z.array(z.tuple([z.string(), z.string()])),
+        body: z.string(),
+        isBase64Encoded: z.boolean(),
+        bytes: z.number(),
+        delivery,
+      }),
+      z.object({ type: z.literal('error'), code: z.string(), message: z.string(), delivery }),
+    ]),
+  ),
 });

@@ -25,17 +25,13 @@ export const mayHaveActed = (delivery: Delivery): boolean =>
 const NOT_ALLOWED = new Set(['host-not-allowed', 'secret-not-allowed', 'secret-not-found']);
 
 interface RequestEnd {
-  readonly delivery?: Delivery | undefined;
   readonly status?: number | undefined;
   /** The error code, if the request failed. */
   readonly code?: string | undefined;
 }
 
-/**
- * Mocks, and records written up to 1.2.0, have no `delivery` field. For them it is derived from the last hop.
- */
-export function deliveryOf({ delivery, status, code = '' }: RequestEnd): Delivery {
-  if (delivery !== undefined) return delivery;
+/** The delivery of a request of which only the last hop is known, such as a mocked one. */
+export function deliveryOfLastHop({ status, code = '' }: RequestEnd): Delivery {
   if (status !== undefined) return deliveryOfStatus(status);
   return NOT_ALLOWED.has(code) ? 'not-sent' : 'unknown';
 }

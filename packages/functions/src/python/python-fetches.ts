@@ -39,6 +39,7 @@ const failed = (message: string): FetchOutcome => ({
   type: 'error',
   code: 'fetch-failed',
   message,
+  delivery: 'unknown',
 });
 
 const sizeOf = (outcome: FetchOutcome | undefined): number =>

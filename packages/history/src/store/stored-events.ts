@@ -16,7 +16,7 @@ import {
 import { recordOf, type RunRecord } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';
 // The history's thread loads only the limits, and none of the roles.
-import { unpackReads } from '@stormglass/migrations';
+import { migrateEventText, unpackReads } from '@stormglass/migrations';
 import {
   ATTEMPT_TIMEOUT_MS_DEFAULT,
   REGISTRATION_PACE,
@@ -77,7 +77,10 @@ export function parseLine(
       record: () =>
         (record ??= recordOf(
           seq,
-          encodedEntry({ at: Number(at), kind, invocation, text }, 'A worker'),
+          encodedEntry(
+            { at: Number(at), kind, invocation, text: migrateEventText(kind, text) },
+            'A worker',
+          ),
         )),
     };
   };

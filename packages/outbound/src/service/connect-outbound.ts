@@ -4,7 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
-import type { InvocationId } from '@stormglass/core';
+import { deliveryOfLastHop, type InvocationId } from '@stormglass/core';
 import type {
   FetchOutcome,
   FetchRequest,
@@ -20,8 +20,8 @@ import { ReadAhead } from './read-ahead.ts';
 
 function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
   if (!result.ok) {
-    const { code, message, delivery } = result;
-    return { type: 'error', code, message, ...(delivery && { delivery }) };
+    const { code, message, delivery = deliveryOfLastHop({ code }) } = result;
+    return { type: 'error', code, message, delivery };
   }
   const { status, statusText, url, isRedirected, becameGetAt, delivery, headers, body } =
     result.value;
@@ -38,7 +38,7 @@ function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
     body: bytes.toString(isBase64Encoded ? 'base64' : 'utf8'),
     isBase64Encoded,
     bytes: bytes.length,
-    ...(delivery && { delivery }),
+    delivery: delivery ?? deliveryOfLastHop({ status }),
   };
 }
 

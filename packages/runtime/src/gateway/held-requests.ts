@@ -25,6 +25,7 @@ const HELD: FetchOutcome = {
   type: 'error',
   code: 'request-held',
   message: 'The dry run did not send this request.',
+  delivery: 'not-sent',
 };
 
 const inTurn = <T>(all: readonly T[], earlier: number): T | undefined => all[earlier] ?? all.at(-1);

@@ -2,6 +2,7 @@
  * Mock responses to `fetch`: which mocks match a request, and what the function receives.
  */
 import type { MockResponse } from '@stormglass/contract';
+import { deliveryOfLastHop } from '@stormglass/core';
 import type { FetchOutcome } from '../protocol/values/outbound.ts';
 
 type Pattern = Pick<MockResponse, 'url' | 'method' | 'node'>;
@@ -37,7 +38,7 @@ export function outcomeOfMock(
   url: string,
 ): FetchOutcome {
   const { error, status = 200, statusText = '', redirectedTo, body: value = '' } = response;
-  if (error !== undefined) return { type: 'error', ...error };
+  if (error !== undefined) return { type: 'error', ...error, delivery: deliveryOfLastHop(error) };
   const isText = typeof value === 'string';
   const body = (isText ? value : JSON.stringify(value)).toWellFormed();
   const isBase64Encoded = isText && response.isBase64Encoded === true;
@@ -57,5 +58,6 @@ export function outcomeOfMock(
     body,
     isBase64Encoded,
     bytes: sizeOf(body, isBase64Encoded),
+    delivery: deliveryOfLastHop({ status }),
   };
 }

@@ -7,7 +7,7 @@
  * change order. The content of an unsafe request excludes its headers, where libraries put random keys, dates
  * and signatures.
  */
-import { deliveryOf, type Failure, MAIN_SPACE, must } from '@stormglass/core';
+import { type Failure, MAIN_SPACE, must } from '@stormglass/core';
 import { RECORDED_BYTES_MAX, type RunLimits, SAVED_RESPONSE_BYTES_MAX } from '../limits.ts';
 import {
   ENDED_BEFORE_INTENT,
@@ -114,10 +114,7 @@ const inPlaceOfResponse = (
 ): FetchOutcome | undefined =>
   isSafeRequest(request)
     ? undefined
-    : fetchFailed(
-        `An earlier attempt sent this ${request.method}, and ${why}.`,
-        deliveryOf(received),
-      );
+    : fetchFailed(`An earlier attempt sent this ${request.method}, and ${why}.`, received.delivery);
 
 const BOUNDARY = /^\s*multipart\/.*;\s*boundary="?([^";]+)/iu;
 
@@ -332,7 +329,12 @@ export class RunRequests {
     }
     if (decision.type === 'stop') {
       const { failure } = decision;
-      const outcome = { type: 'error', code: failure.type, message: failure.detail } as const;
+      const outcome = {
+        type: 'error',
+        code: failure.type,
+        message: failure.detail,
+        delivery: 'not-sent',
+      } as const;
       return { outcome, isReplayed: false, notSent: 'held', failure };
     }
     this.#sent.note(asked.node);
@@ -668,11 +670,11 @@ export class RunRequests {
     const outcome = Promise.race([aborted.promise, sending]).then(async (received) => {
       entry.hasOutcome = true;
       const { isUnheard } = entry;
-      const soFar = head === undefined ? 'unknown' : deliveryOf(head);
+      const soFar = head?.delivery ?? 'unknown';
       const ended =
         received ??
         fetchFailed('The request was aborted.', sent === undefined ? 'not-sent' : soFar);
-      const hasLeft = deliveryOf(ended) !== 'not-sent';
+      const hasLeft = ended.delivery !== 'not-sent';
       if (!this.#hasEnded && entry.isDropped !== true) {
         const digest = hasLeft ? unsafe && partsOfKey(key).digest : undefined;
         if (trace && isWhole(received)) keeper?.archive(invocation, ordinal, received, digest);

@@ -18,7 +18,14 @@ export class SentRequests {
       if (returned !== undefined) this.#results.set(returned.node, returned.value);
       if (intent === undefined || unsafe === undefined || this.#byOrdinal.has(ordinal)) continue;
       const [{ node, method }, { url, idempotencyKey: key }] = [unsafe, intent];
-      this.#byOrdinal.set(ordinal, { node, method, url, key, outcome: 'unanswered' });
+      this.#byOrdinal.set(ordinal, {
+        node,
+        method,
+        url,
+        key,
+        outcome: 'unanswered',
+        delivery: 'unknown',
+      });
     }
     for (const { ordinal, intent, outcome } of records) {
       const sent = intent === undefined ? this.#byOrdinal.get(ordinal) : undefined;

@@ -19,7 +19,7 @@
  *                                    any findings, as it also may after a checkpoint
  *     end without-receipts           The stored answer has no receipts
  */
-import { keyOrigins, type MismatchRule } from '@stormglass/core';
+import { deliveryOfStatus, keyOrigins, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';
 import { receiptOfAnswer } from '../gateway/judge/earlier-request.ts';
 import { isAnswer } from '../gateway/judge/receipts.ts';
@@ -33,7 +33,8 @@ const NO_TIMERS = { after: () => () => undefined };
 
 function outcomeOf(answer: string, key: string): FetchOutcome {
   if (answer === 'lost') return fetchFailed('No answer.');
-  if (answer === 'forbidden') return { type: 'error', code: 'host-not-allowed', message: '' };
+  if (answer === 'forbidden')
+    return { type: 'error', code: 'host-not-allowed', message: '', delivery: 'not-sent' };
   const [first, last] = answer.split(' ').map(Number);
   const isRedirected = last !== undefined;
   const head = {
@@ -41,7 +42,7 @@ function outcomeOf(answer: string, key: string): FetchOutcome {
     statusText: '',
     url: URL,
     isRedirected,
-    ...(isRedirected && { delivery: 'acted' as const }),
+    delivery: isRedirected ? 'acted' : deliveryOfStatus(first ?? 0),
   };
   return { type: 'response', ...head, headers: [], body: key, isBase64Encoded: false, bytes: 0 };
 }

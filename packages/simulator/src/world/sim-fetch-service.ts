@@ -85,6 +85,7 @@ export function simFetchService(
         body,
         isBase64Encoded: false,
         bytes: body.length,
+        delivery: 'acted',
       };
       const outcome = queue
         .wait(delayMs)

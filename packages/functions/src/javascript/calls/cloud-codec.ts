@@ -198,7 +198,7 @@ export function replyTexts(reply: CloudReply): [string, ...(string | undefined)[
     case 'signed':
       return reply.outcome.type === 'hmac'
         ? ['hmac', reply.outcome.hex]
-        : fetchedTexts(reply.outcome);
+        : ['error', reply.outcome.code, reply.outcome.message];
     case 'fetched':
       return fetchedTexts(reply.outcome);
     case 'threw':

@@ -7,7 +7,6 @@ import {
   copyOfText,
   becameGetText,
   type Delivery,
-  deliveryOf,
   type Failure,
   isValidating,
   isWaitPath,
@@ -401,7 +400,7 @@ export class OutboundCalls {
       if (outcome.type === 'response' && outcome.isStreamed) {
         fetch.body = {
           status: outcome.status,
-          delivery: deliveryOf(outcome),
+          delivery: outcome.delivery,
           isReplayed,
           isReading: false,
         };
@@ -474,7 +473,7 @@ export class OutboundCalls {
       ...(outcome.type === 'error'
         ? { error: outcome.code, bytes: 0 }
         : { status: outcome.status, bytes: outcome.bytes }),
-      delivery: fetch.body?.delivery ?? deliveryOf(outcome),
+      delivery: fetch.body?.delivery ?? outcome.delivery,
       replayed: isReplayed,
       request: ordinal,
       ...(notSent && { notSent }),

@@ -1,4 +1,5 @@
 // Tests how transmissions and saved records build up the repeat guard's state.
+import { deliveryOfStatus } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { textOfKeyedRequests } from '../../protocol/values/keyed-requests.ts';
 import { idOfRequest } from './earlier-request.ts';
@@ -22,6 +23,7 @@ const answer = (status: number, more = {}) => ({
   bytes: 0,
   isBase64Encoded: false,
   isRedirected: false,
+  delivery: deliveryOfStatus(status),
   ...more,
 });
 const LOST = { type: 'error', code: 'fetch-failed', detail: '', delivery: 'unknown' };

@@ -2,7 +2,6 @@
  * Defines the receipts that the gateway gives a call along with a response. A commit that contains a receipt
  * accounts for that request (docs/internals/runs.md#accounting).
  */
-import { deliveryOf } from '@stormglass/core';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
 
 /** With these statuses, a service turns a request away before looking at its idempotency key. */
@@ -16,7 +15,7 @@ const CONFLICT = 409;
 /** Whether the outcome tells its call what has become of the request, however often that was sent. */
 export const isAnswer = (outcome: FetchOutcome): boolean =>
   outcome.type === 'response' &&
-  (deliveryOf(outcome) === 'acted' ? outcome.status < 400 : !TURNED_AWAY.has(outcome.status));
+  (outcome.delivery === 'acted' ? outcome.status < 400 : !TURNED_AWAY.has(outcome.status));
 
 /**
  * Whether the rejection proves that the service did not act on an earlier transmission either. If it had, it
@@ -24,7 +23,7 @@ export const isAnswer = (outcome: FetchOutcome): boolean =>
  */
 export const isFinalRejection = (outcome: FetchOutcome): boolean =>
   outcome.type === 'response' &&
-  deliveryOf(outcome) === 'rejected' &&
+  outcome.delivery === 'rejected' &&
   outcome.status !== CONFLICT &&
   isAnswer(outcome);
 

@@ -1,4 +1,5 @@
 // A failed run and its retry, whose requests go to one URL.
+import { deliveryOfStatus } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { KEYED_REQUESTS_LENGTH_MAX } from '../../limits.ts';
 import { RepeatGuard } from './repeat-guard.ts';
@@ -33,6 +34,7 @@ function runAfter(earlier?: string) {
       bytes: answer.length,
       isBase64Encoded: false,
       isRedirected: false,
+      delivery: deliveryOfStatus(status),
     });
     return decision;
   }
@@ -105,7 +107,12 @@ describe('two concurrent calls', () => {
       });
     const first = requestOf('k0', 'ann');
     judge.requests.noteSending(1, judge.tagOf(1), first);
-    if (status !== undefined) judge.requests.noteOutcome(1, { type: 'response', status });
+    if (status !== undefined)
+      judge.requests.noteOutcome(1, {
+        type: 'response',
+        status,
+        delivery: deliveryOfStatus(status),
+      });
     const pass = () => [...timers].forEach((due) => (timers.delete(due), due()));
     const stateOf = (waiting?: Promise<void>) =>
       Promise.race([

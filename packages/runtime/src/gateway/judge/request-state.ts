@@ -25,7 +25,7 @@
  * When the run ends, request-account.ts reports an `unknown` request only if no committed call has received a
  * response that tells what became of it. A 500 counts as such a response; a 429, a 503 or a timeout does not.
  */
-import { assert, type Delivery, deliveryOf, mayHaveActed } from '@stormglass/core';
+import { assert, type Delivery, mayHaveActed } from '@stormglass/core';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
 import { isFinalRejection } from './receipts.ts';
 
@@ -81,8 +81,7 @@ export const effectOf = (delivery: KnownDelivery, denial?: Denial): Effect =>
 export const denialOf = (effect: Effect | undefined): Denial | undefined =>
   effect?.delivery === 'unknown' ? effect.denial : undefined;
 
-export function knownDeliveryOf(outcome: FetchOutcome): KnownDelivery {
-  const delivery = deliveryOf(outcome);
+export function knownDeliveryOf({ delivery }: FetchOutcome): KnownDelivery {
   if (delivery === 'acted') return delivery;
   return mayHaveActed(delivery) ? 'unknown' : 'rejected';
 }

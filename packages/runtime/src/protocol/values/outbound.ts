@@ -10,6 +10,7 @@ import {
   isIdempotencyHeader,
 } from '@stormglass/core';
 import * as z from 'zod';
+import { migrateFetchOutcome } from '@stormglass/migrations';
 import { sentItem } from './family-keys.ts';
 
 const headers = z.array(z.tuple([z.string(), z.string()]));
@@ -28,8 +29,7 @@ const fetchRequest = z.object({
 });
 export type FetchRequest = z.infer<typeof fetchRequest>;
 
-/** Read this field with `deliveryOf`, since mocks and older records lack it. */
-const delivery = z.enum(deliveries).optional();
+const delivery = z.enum(deliveries);
 
 const fetchResponse = z.object({
   type: z.literal('response'),
@@ -54,11 +54,14 @@ const outboundError = z.object({
   type: z.literal('error'),
   code: z.string(),
   message: z.string(),
-  delivery,
 });
-export type OutboundError = z.infer<typeof outboundError>;
 
-export const fetchOutcome = z.discriminatedUnion('type', [fetchResponse, outboundError]);
+const fetchError = outboundError.extend({ delivery });
+
+export const fetchOutcome = z.preprocess(
+  migrateFetchOutcome,
+  z.discriminatedUnion('type', [fetchResponse, fetchError]),
+);
 export type FetchOutcome = z.infer<typeof fetchOutcome>;
 
 export const hmacOutcome = z.discriminatedUnion('type', [
@@ -234,9 +237,12 @@ const HOST_LENGTH_MAX = 260;
 export const hostOfUrl = (url: string): string =>
   copyOfText((/^[^/]*\/\/(?:[^/?#]*@)?([^/?#]*)/u.exec(url)?.[1] ?? url).slice(0, HOST_LENGTH_MAX));
 
-export const fetchFailed = (message: string, stated?: Delivery): OutboundError => ({
+export const fetchFailed = (
+  message: string,
+  stated: Delivery = 'unknown',
+): z.infer<typeof fetchError> => ({
   type: 'error',
   code: 'fetch-failed',
   message,
-  ...(stated && { delivery: stated }),
+  delivery: stated,
 });

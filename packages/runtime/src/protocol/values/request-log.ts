@@ -7,13 +7,13 @@ import type { RequestEffect } from '@stormglass/contract';
 import {
   countDeliveries,
   deliveries,
-  deliveryOf,
   type EncodedValue,
   type InvocationId,
   segmentOfId,
   withoutCallKey,
 } from '@stormglass/core';
 import * as z from 'zod';
+import { migrateLoggedRequest } from '@stormglass/migrations';
 import { LOGGED_RESULTS_LENGTH_MAX } from '../../limits.ts';
 
 const loggedRequest = z.object({
@@ -24,18 +24,23 @@ const loggedRequest = z.object({
   key: z.string(),
   /** A status, or the code of an error. */
   outcome: z.union([z.number(), z.string()]),
-  delivery: z.enum(deliveries).optional(),
+  delivery: z.enum(deliveries),
 });
 
 /** The unsafe requests of one segment across all its attempts, and the results of their calls by path. */
 export const segmentRequests = z.object({
-  requests: z.array(loggedRequest),
+  requests: z.array(z.preprocess(migrateLoggedRequest, loggedRequest)),
   results: z.array(z.tuple([z.string(), z.string()])),
 });
 export type SegmentRequests = z.infer<typeof segmentRequests>;
 
 const requestLog = segmentRequests.extend({
-  requests: z.array(loggedRequest.extend({ invocation: z.string(), isCommitted: z.boolean() })),
+  requests: z.array(
+    z.preprocess(
+      migrateLoggedRequest,
+      loggedRequest.extend({ invocation: z.string(), isCommitted: z.boolean() }),
+    ),
+  ),
 });
 type Logged = z.infer<typeof requestLog>['requests'][number];
 
@@ -107,15 +112,7 @@ export function listOfRequests(log: string, firstRun: InvocationId): EncodedValu
         ([outcome, { length: count }]) =>
           typeof outcome === 'number' ? { status: outcome, count } : { error: outcome, count },
       ),
-      deliveries: countDeliveries(
-        sent.map(({ delivery, outcome }) =>
-          deliveryOf(
-            typeof outcome === 'number'
-              ? { delivery, status: outcome }
-              : { delivery, code: outcome },
-          ),
-        ),
-      ),
+      deliveries: countDeliveries(sent.map(({ delivery }) => delivery)),
       invocations: [...new Set(sent.map(({ invocation }) => invocation))],
       idempotencyKey: keyKindOf(sent, firstRun),
       mayRepeat: !last.isCommitted,
