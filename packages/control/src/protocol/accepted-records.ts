@@ -301,31 +301,40 @@ export const failureNotice = z.object({
 });
 export type FailureNotice = z.infer<typeof failureNotice>;
 
+const concernFields = {
+  /** The path of the call. */
+  node: z.string(),
+  message: z.string(),
+  /** The message without the parts that differ between the runs of a group. */
+  cause: z.string(),
+  /** If absent, the entry is dismissed together with its succeeded run. */
+  isDismissed: z.boolean().optional(),
+  /** Whether the run was started by a failure trigger, directly or indirectly. */
+  isOfAlert: z.boolean().optional(),
+  /** Whether the matching failure triggers have been notified. */
+  isTold: z.boolean().optional(),
+};
+
+export const concernType = z.enum(['repeated-request', 'missed-resume']);
+
 /** A reason why a run needs attention, whatever its status. A run has at most one for each type and host. */
 export const concern = z.preprocess(
   migrateConcern,
-  z.object({
-    type: z.enum(['repeated-request', 'missed-resume']),
-    /** The path of the call. */
-    node: z.string(),
-    message: z.string(),
-    /** The message without the parts that differ between the runs of a group. */
-    cause: z.string(),
-    /**
-     * `host` and `cases` are set for a `repeated-request` since 1.3.0. The cases are the ids of the repeat
-     * guard's findings.
-     */
-    host: z.string().optional(),
-    cases: z.array(z.string()).optional(),
-    /** As in the mark of a `repeated-request`. */
-    isAbandoned: z.boolean().optional(),
-    /** If absent, as it is up to 1.2.0, the entry is dismissed together with its succeeded run. */
-    isDismissed: z.boolean().optional(),
-    /** Whether the run was started by a failure trigger, directly or indirectly. */
-    isOfAlert: z.boolean().optional(),
-    /** Whether the matching failure triggers have been notified. */
-    isTold: z.boolean().optional(),
-  }),
+  z.discriminatedUnion('type', [
+    z.object({
+      type: z.literal('missed-resume'),
+      ...concernFields,
+      host: z.undefined().optional(),
+    }),
+    z.object({
+      type: z.literal('repeated-request'),
+      ...concernFields,
+      /** These three fields are as in the run's mark. */
+      host: z.string(),
+      cases: z.array(z.string()),
+      isAbandoned: z.boolean(),
+    }),
+  ]),
 );
 export type Concern = z.infer<typeof concern>;
 

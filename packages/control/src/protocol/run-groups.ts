@@ -67,9 +67,7 @@ function memberOf(
   const node = kind === 'dag' && path !== undefined ? groupNodeOf(path) : undefined;
   const key = JSON.stringify([status, kind, id, node, cause]);
   // Copies, because a slice would keep its whole block in memory.
-  const cached = groups.get(key);
-  // An entry of 1.2.0 has no `host`.
-  const group = (cached?.concern?.host === concern?.host ? cached : undefined) ?? {
+  const group = groups.get(key) ?? {
     id: `g${noteIdOf(key).slice(1)}`,
     status,
     concern,
@@ -137,19 +135,15 @@ function failedMemberOf(run: RunRecord): Member {
 }
 
 /** Whether a retry takes over the concern. A retry accounts only for its run's keyed requests. */
-export const passesToRetry = ({ type, cases = [] }: Concern): boolean =>
-  type === 'repeated-request' && !cases.some((caseId) => isKeylessCase(caseId));
+export const passesToRetry = (concern: Concern): boolean =>
+  concern.type === 'repeated-request' && !concern.cases.some((caseId) => isKeylessCase(caseId));
 
 /**
  * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Only the reasons that existed when edition
  * 2027 was released do, because operators rely on that limit to delete the data of all other runs.
  */
-const keepsWholeRun = (
-  { status }: RunRecord,
-  { type, cases, isAbandoned = false }: Concern,
-): boolean =>
-  type === 'missed-resume' ||
-  (status === 'succeeded' && (cases === undefined || isMarkOfRepeat({ cases, isAbandoned })));
+const keepsWholeRun = ({ status }: RunRecord, concern: Concern): boolean =>
+  concern.type === 'missed-resume' || (status === 'succeeded' && isMarkOfRepeat(concern));
 
 export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   const { type, host, node, message, cause, isDismissed } = concern;

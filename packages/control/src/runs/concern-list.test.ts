@@ -27,9 +27,3 @@ test('an entry is removed with its last case, and no longer names a withdrawn ca
     entry('bank', ['b'], SETTLED),
   ]);
 });
-
-test('an entry from 1.2.0, which has neither host nor cases, remains the entry for its host', () => {
-  const old = { type: 'repeated-request', node: 'pay', cause: 'bank', message: 'bank' };
-  expect(withConcerns([old], [], ['a'])).toEqual([old]);
-  expect(withConcerns([old], [entry('bank', ['a'])])).toEqual([entry('bank', ['a'])]);
-});

@@ -4,7 +4,7 @@
 import { MARKED_CASES_MAX } from '@stormglass/runtime';
 import type { Concern } from '../protocol/accepted-records.ts';
 
-/** Compares `cause`, which names the host of a `repeated-request` even in old records without `host`. */
+/** The `cause` of a `repeated-request` names its host. */
 const isSameEntry = (a: Concern, b: Concern): boolean =>
   a.type === b.type && (a.type !== 'repeated-request' || a.cause === b.cause);
 
@@ -13,8 +13,9 @@ const isSameEntry = (a: Concern, b: Concern): boolean =>
  * needs action
  */
 function merged(before: Concern, added: Concern, hasLostCase: boolean): Concern {
+  if (before.type !== 'repeated-request' || added.type !== 'repeated-request') return before;
   const known = new Set(before.cases);
-  const newCases = (added.cases ?? []).filter((one) => !known.has(one));
+  const newCases = added.cases.filter((one) => !known.has(one));
   if (newCases.length === 0)
     return hasLostCase
       ? { ...before, message: added.message, isAbandoned: added.isAbandoned }
@@ -41,7 +42,7 @@ export function withConcerns(
 ): Concern[] {
   const gone = new Set(withdrawn);
   const list = before.map((concern) =>
-    concern.cases?.some((id) => gone.has(id)) === true
+    concern.type === 'repeated-request' && concern.cases.some((id) => gone.has(id))
       ? { ...concern, cases: concern.cases.filter((id) => !gone.has(id)) }
       : concern,
   );
@@ -51,5 +52,5 @@ export function withConcerns(
     if (known === undefined) list.push(concern);
     else list[at] = merged(known, concern, known !== before[at]);
   }
-  return list.filter(({ cases }) => cases?.length !== 0);
+  return list.filter((concern) => concern.type !== 'repeated-request' || concern.cases.length > 0);
 }

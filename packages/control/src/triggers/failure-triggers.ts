@@ -17,7 +17,7 @@ import { LRUCache } from 'lru-cache';
 import type { Catalog } from '../catalog/catalog.ts';
 import type { RunDirectory } from '../directory/run-directory.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { concern, type FailureNotice } from '../protocol/accepted-records.ts';
+import { concernType, type FailureNotice } from '../protocol/accepted-records.ts';
 import { makeProgram } from '../protocol/program.ts';
 import { REPORT_FAILURES } from '../protocol/run-topics.ts';
 import { withFreshSession } from '../runs/bound-request.ts';
@@ -354,7 +354,7 @@ export class FailureTriggers {
     const { invocation, group, count, target: failed } = untold;
     const url = `${studioUrl?.() ?? ''}/${failed.kind === 'dag' ? 'd' : 'f'}/${failed.name}/r/${invocation}`;
     const error: { readonly type?: string } = JSON.parse(untold.error);
-    const isConcern = concern.out.shape.type.safeParse(error.type).success;
+    const isConcern = concernType.safeParse(error.type).success;
     // The record of a synchronous run can be lost with its machine, and any run can be forgotten.
     const { status = isConcern ? 'unknown' : 'failed' } =
       (await runs.find(invocation).catch(ignoreRefusal)) ?? {};

@@ -30,6 +30,9 @@ test('migrating a mark or a concern twice equals migrating it once', () => {
       type: fc.constantFrom('repeated-request', 'missed-resume'),
       message: fc.constantFrom(...MESSAGES.map(([message]) => message)),
       isAbandoned: fc.boolean(),
+      host: fc.string(),
+      cause: fc.string(),
+      cases: fc.array(fc.string()),
     },
     { requiredKeys: ['message'] },
   );
@@ -39,6 +42,19 @@ test('migrating a mark or a concern twice equals migrating it once', () => {
 
 const repeatedRequest = { host: 'bank', node: 'pay' };
 const CAUSE = 'The service at bank may not have acted exactly once.';
+
+test.each([
+  [CAUSE, 'bank'],
+  ['The [masked] at bank may not have acted exactly once.', 'unknown'],
+])('a concern of format 17 with the cause "%s" has the host %s', (cause, host) => {
+  const concern = { type: 'repeated-request', node: 'pay', message: cause, cause, isTold: true };
+  expect(migrateConcern(concern)).toEqual({
+    ...concern,
+    host,
+    cases: [UNKNOWN_CASE],
+    isAbandoned: false,
+  });
+});
 
 test('the repeatedRequest of a saved answer becomes its mark, unless it has marks', () => {
   expect(migrateSavedAnswer({ attempts: 1, repeatedRequest })).toEqual({

@@ -24,8 +24,21 @@ export function migrateMark(mark: unknown): unknown {
   return { ...mark, isAbandoned: ABANDONED_OPENINGS.some((text) => message.startsWith(text)) };
 }
 
-export const migrateConcern = (concern: unknown): unknown =>
-  hasFields(concern) && concern['type'] === 'repeated-request' ? migrateMark(concern) : concern;
+/** The cause of a `repeated-request` in format 17, which is all that names its host. */
+const CAUSE = /^The service at (?<host>.*) may not have acted exactly once\.$/su;
+
+/** In format 17 a `repeated-request` has neither `host` nor `cases`. */
+export function migrateConcern(concern: unknown): unknown {
+  if (!hasFields(concern) || concern['type'] !== 'repeated-request') return concern;
+  const { host, cases, cause } = concern;
+  if (host !== undefined && cases !== undefined) return migrateMark(concern);
+  const named = typeof cause === 'string' ? CAUSE.exec(cause)?.groups?.['host'] : undefined;
+  return migrateMark({
+    ...concern,
+    host: host ?? named ?? 'unknown',
+    cases: cases ?? [UNKNOWN_CASE],
+  });
+}
 
 /**
  * Migrates the answer in an accepted run's record, which holds the run's marks until its concerns are
