@@ -1,6 +1,7 @@
 export { migrateRenamedDagFields } from './definitions/renamed-dag-fields.ts';
 export { migrateEventText } from './history/events.ts';
 export { PACKED_READ_SEPARATOR, unpackReads } from './history/packed-reads.ts';
+export { migrateRunRecord } from './history/run-records.ts';
 export { migrateConcern, migrateMark, migrateSavedAnswer } from './runs/marks.ts';
 export { migrateFinding, migrateKeptRequest, migrateKeyedRequests } from './runs/keyed-requests.ts';
 export { migrateFetchOutcome, migrateLoggedRequest } from './runs/deliveries.ts';

@@ -21,7 +21,7 @@ import * as z from 'zod';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
-import { keySourceOf, lacksArguments, type RunRecord } from '../protocol/run-record.ts';
+import { keySourceOf, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { KeyedAccount } from '../runs/keyed-account.ts';
@@ -95,7 +95,8 @@ export async function cancelFailed(
   const lacksRequests =
     catalog.takesRequests(onFailure) &&
     (past.requestLog === undefined || (await runs.mayLackRequests(run)));
-  if (values && (given === undefined || lacksRequests || lacksArguments(run))) return NOT_KEPT;
+  if (values && (given === undefined || lacksRequests || run.lacksArguments === true))
+    return NOT_KEPT;
   const consistency = allLevels.find((level) => level === run.consistency) ?? 'lww';
   const handling = onFailure && values && { failed: id, onFailure, values, consistency, depth: 1 };
   const isTakenOn =

@@ -23,7 +23,7 @@ export interface Limited {
 
 export interface Program extends VersionReference {
   readonly kind: DefinitionKind;
-  /** Empty for runs of earlier releases. */
+  /** Empty if they were not recorded. */
   readonly functions: readonly VersionReference[];
   /** At any depth. Their functions are among `functions`. */
   readonly subDags: readonly VersionReference[];

@@ -3,6 +3,7 @@
  */
 import type { HeldBy, OpenWait } from '@stormglass/contract';
 import type { Dag, Failure, InvocationId, WorkerId } from '@stormglass/core';
+import { migrateRunRecord } from '@stormglass/migrations';
 import type { Concern, RelatedRuns, RunMove, Supersession } from './accepted-records.ts';
 import { parseProgram, type Program } from './program.ts';
 
@@ -69,13 +70,12 @@ export interface RunRecord {
   readonly isAccepted: boolean;
   /**
    * For an endpoint's accepted run that has ended: whether its caller was still waiting for the result. If
-   * not, the caller got 202. Also `false` for a trigger's run that could not start. Absent before data format
-   * 19.
+   * not, the caller got 202. Also `false` for a trigger's run that could not start. Absent if it is unknown.
    */
   readonly wasAwaited?: boolean | undefined;
   /** The block that was open when the run started. Dropping that block drops the run. */
   readonly firstBlock: number;
-  /** Empty for runs of earlier releases. */
+  /** Empty if they were not recorded. */
   readonly arguments: string;
   /**
    * Whether a value of `arguments` was not kept. Stored for a failed run, and if they contain
@@ -184,23 +184,19 @@ export const hasRunFailed = ({ status }: Pick<RunRecord, 'status'>): boolean =>
  */
 export const NOT_KEPT = '"[not kept]"';
 
-/** Whether an argument was not kept. Records older than the field have only the placeholder text. */
-export const lacksArguments = (run: RunRecord): boolean =>
-  run.lacksArguments ?? run.arguments.includes(NOT_KEPT);
-
 /** Whether {@link NOT_KEPT} in `arguments` is really a placeholder; `undefined` if they do not contain it. */
 export function lacksShownArguments(run: RunRecord): boolean | undefined {
   if (!run.arguments.includes(NOT_KEPT)) return undefined;
   // A retry also shows the arguments of nodes that it did not rerun, and `lacksArguments` does not cover
   // those.
-  return run.related?.retryOf !== undefined || lacksArguments(run);
+  return run.related?.retryOf !== undefined || run.lacksArguments === true;
 }
 
 /** Whether the run was only a draft or a dry run. Such runs do not count as traffic. */
 export const isTrial = ({ draft, isDryRun }: Pick<RunRecord, 'draft' | 'isDryRun'>): boolean =>
   draft !== undefined || isDryRun === true;
 
-/** Further units, which earlier releases ignore. */
+/** The further units of a draft or a dry run. */
 function trialPieces(run: RunRecord): readonly string[] {
   if (!isTrial(run)) return [];
   const { draft, isDryRun = false } = run;
@@ -243,7 +239,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
     programs.set(programText, program);
     const [outputField = '', onlySink] = word(10).split(':');
     const related = relatedIn(words);
-    return {
+    return migrateRunRecord<RunRecord>({
       id: word(0),
       ordinal: Number(word(1)),
       consistency: word(2),
@@ -273,7 +269,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       arguments: args,
       output: [output],
       session,
-    };
+    });
   });
 }
 

@@ -119,7 +119,7 @@ const pastRun = z.object({
   consistency: z.string(),
   /** JSON text. */
   arguments: z.string(),
-  /** For a failed run: whether a placeholder replaced an argument of its calls. Absent in release 1.1.0. */
+  /** For a failed run: whether a placeholder replaced an argument of its calls. Absent if it is unknown. */
   lacksArguments: z.boolean().optional(),
   /** The outcomes of the DAG's own nodes, as far as the trace has them. */
   outcomes: storedOutcomes,
@@ -138,8 +138,8 @@ const pastRun = z.object({
   cancellationPending: z.boolean().optional(),
   /** For a failed run: its DAGs, the `family` of its end, and the calls with a traced unsafe request. */
   dags: z.array(storedDag).optional(),
-  /** `cloud.invocation.startedAt`, which the run's retry inherits. A machine on 1.2.0 does not send it. */
-  nominalStartMs: z.number().optional(),
+  /** `cloud.invocation.startedAt`, which the run's retry inherits. */
+  nominalStartMs: z.number(),
   family: z.string().optional(),
   senders: z.array(z.string()).optional(),
   /** For a failed run: the log of its requests; absent if the history lacks some of them. */
@@ -158,8 +158,7 @@ export type PastRun = z.infer<typeof pastRun>;
 const refusal = storedAnswer.shape.failure.unwrap();
 
 /**
- * To the controller: an id. Answered with all that a rerun needs of that run, or `null` if it is unknown. A
- * machine of protocol 23 cannot read a refusal.
+ * To the controller: an id. Answered with all that a rerun needs of that run, or `null` if it is unknown.
  */
 export const FIND_PAST_RUN = topic({
   name: 'runs.past',
@@ -304,7 +303,7 @@ const assignment = z.object({
   traceparent: z.string().optional(),
   ...trialFields,
   program: storedDefinitions.extend({ isOnlyForNodes: z.boolean().optional() }).optional(),
-  /** Whether the controller resends it after a platform fault. Earlier releases do not. */
+  /** Whether the controller resends it after a platform fault. */
   isAccepted: z.boolean().optional(),
   sharesKey: z.boolean().optional(),
   earlier: earlierAttempts.optional(),
