@@ -5,3 +5,4 @@ export { migrateRunRecord } from './history/run-records.ts';
 export { migrateConcern, migrateMark, migrateSavedAnswer } from './runs/marks.ts';
 export { migrateFinding, migrateKeptRequest, migrateKeyedRequests } from './runs/keyed-requests.ts';
 export { migrateFetchOutcome, migrateLoggedRequest } from './runs/deliveries.ts';
+export { migrateBatchIntent, migrateCommitRecord } from './storage/unfinished-changes.ts';

@@ -2,6 +2,7 @@
  * The stored records of changes that take several writes: renames, batches, deploys and forgetting.
  */
 import { capsuleKinds } from '@stormglass/core';
+import { migrateBatchIntent } from '@stormglass/migrations';
 import { storedDag, storedFunction } from '@stormglass/runtime';
 import * as z from 'zod';
 import { triggerRecord } from './trigger-record.ts';
@@ -42,10 +43,9 @@ const keyChange = change.extend({
 });
 export type KeyChange = z.infer<typeof keyChange>;
 
-/** The previous release also reads and writes this record for copies, without the optional fields. */
-export const batchIntent = z.object({
-  /** The DAG that is saved last, if there is one. */
-  dag: z.string().default(''),
+const currentIntent = z.object({
+  /** The DAG that is saved last. Empty if there is none. */
+  dag: z.string(),
   /** The nonce of all functions and DAGs that the batch saves. */
   nonce: z.string().optional(),
   functions: z.array(change.extend({ before: storedFunction.optional() })),
@@ -61,6 +61,9 @@ export const batchIntent = z.object({
   /** The definitions that a deploy deletes, in that order. */
   deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),
 });
+
+/** What a copy, an import or a deploy is about to change. */
+export const batchIntent = z.preprocess(migrateBatchIntent, currentIntent);
 export type Intent = z.infer<typeof batchIntent>;
 
 /** A name such as `functions/charge` → the project that has deployed it last. */

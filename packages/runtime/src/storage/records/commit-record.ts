@@ -2,6 +2,7 @@
  * The write-ahead record of a commit: durable before the first merge, removed after the last.
  */
 import * as z from 'zod';
+import { migrateCommitRecord } from '@stormglass/migrations';
 import { hasAllDeltas, unpack } from '../../encoding/packed-writes.ts';
 import { storedDependencies } from './fields.ts';
 import { capsuleRecord } from './stored-capsule.ts';
@@ -19,13 +20,13 @@ const packedWrites = z
   .refine(hasAllDeltas)
   .transform((packed) => unpack(packed));
 
-export const commitRecord = z.object({
+const currentRecord = z.object({
   invocation: z.string(),
   attempt: z.number(),
-  /** The commit's sequence number within its invocation. Records from the earliest releases lack it. */
-  ordinal: z.number().default(1),
+  /** The commit's sequence number within its invocation. */
+  ordinal: z.number(),
   writes: z.union([writes, packedWrites]),
-  /** Set if a key has a space prefix. Without it all keys are local names of `main`, as before version 5. */
+  /** Set if a key has a space prefix. Without it all keys are local names of `main`. */
   isQualified: z.boolean().optional(),
   /** The key of the idempotency record that became durable in the same batch. */
   identityKey: z.string().optional(),
@@ -40,7 +41,9 @@ export const commitRecord = z.object({
   /** In a part record: the dependencies of its writes, as deltas that continue from the previous part. */
   growths: deltas.optional(),
 });
+
+export const commitRecord = z.preprocess(migrateCommitRecord, currentRecord);
 export type CommitRecord = z.infer<typeof commitRecord>;
 
 /** Reads a record's idempotency key alone, without unpacking its writes. */
-export const commitIdentity = commitRecord.pick({ identityKey: true });
+export const commitIdentity = currentRecord.pick({ identityKey: true });
