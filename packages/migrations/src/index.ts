@@ -1,3 +1,4 @@
+export { migrateMachineStatus, migrateReport } from './cluster/machine-reports.ts';
 export { migrateRenamedDagFields } from './definitions/renamed-dag-fields.ts';
 export { migrateEventText } from './history/events.ts';
 export { PACKED_READ_SEPARATOR, unpackReads } from './history/packed-reads.ts';

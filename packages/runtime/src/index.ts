@@ -247,7 +247,7 @@ export {
   helloAnswer,
   logBatch,
   logSummary,
-  linkVersionFor,
+  MACHINE_LINK_VERSION,
   type MachineFrame,
   type MachineHello,
   machineHello,

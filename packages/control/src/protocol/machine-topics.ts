@@ -1,7 +1,8 @@
 /**
  * The calls about a machine itself: its status, its workers, its process and its ports.
  */
-import { clusterStatus, condition, refusals } from '@stormglass/contract';
+import { clusterStatus, refusals } from '@stormglass/contract';
+import { migrateMachineStatus } from '@stormglass/migrations';
 import { functionUse } from '@stormglass/runtime';
 import * as z from 'zod';
 import { QUESTION_TIMEOUT_MS, topic } from './topic.ts';
@@ -14,10 +15,10 @@ const START_TIMEOUT_MS = 60_000;
 /** How long a machine tries to get ready for a compaction. */
 export const PREPARE_WAIT_MS = 10_000;
 
-const ownStatus = clusterStatus.omit({ version: true, machines: true, engine: true }).extend({
-  /** A machine that speaks protocol 29 reports some of its conditions here. */
-  newerConditions: z.array(condition.extend({ type: z.string() })).optional(),
-});
+const ownStatus = z.preprocess(
+  migrateMachineStatus,
+  clusterStatus.omit({ version: true, machines: true, engine: true }),
+);
 /** One machine's part of the cluster's status. `storage` has the nodes that it holds, if they answer. */
 export type OwnStatus = z.infer<typeof ownStatus>;
 

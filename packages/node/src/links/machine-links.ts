@@ -9,7 +9,7 @@ import { type PeerHandler, PeerUnreachable } from '@stormglass/control/peers';
 import { assert, backOffMs, type MachineId, must, numberOfMachine } from '@stormglass/core';
 import {
   type Address,
-  linkVersionFor,
+  MACHINE_LINK_VERSION,
   type MachineFrame,
   type MachineHello,
   machineMismatch,
@@ -261,7 +261,7 @@ export class MachineLinks implements MachineNetwork, LinkedPeers {
   async #dial(member: Member, purpose: MachineHello['purpose']): Promise<Socket> {
     const { id, incarnation, address } = member.peer;
     const socket = await this.#sockets.dial(address, {
-      version: linkVersionFor(purpose),
+      version: MACHINE_LINK_VERSION,
       protocol: this.#protocol,
       purpose,
       from: { id: this.self.id, incarnation: this.self.incarnation },

@@ -151,7 +151,7 @@ export class MachineRoles {
     return must(this.#ownStore, 'the machine serves').save([], [TRIAL_KEY]);
   }
 
-  report(): Omit<Report, 'unlinked'> {
+  report(): Omit<Report, 'unlinked' | 'protocol'> {
     const scheduler = this.#calls?.scheduler;
     const slow = this.#nodes.takingOver().filter(({ forMs }) => forMs >= SLOW_TAKE_OVER_MS);
     return {

@@ -478,7 +478,7 @@ export class ClusterCalls {
         const onReply = (reply: GatewayReply): void => {
           const result = reply.type === 'storage.usage-result' ? reply : undefined;
           const usage = result?.usage.get(space);
-          resolve(usage === undefined ? [] : [{ id, totals: result?.totals, ...usage }]);
+          resolve(result && usage ? [{ id, totals: result.totals, ...usage }] : []);
         };
         const message = { type: 'storage.usage' as const, ...this.envelope(), spaces: [space] };
         this.#requests.send(storageAddress(id), message, onReply, {

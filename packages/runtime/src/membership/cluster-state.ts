@@ -4,6 +4,7 @@
  */
 import { type MachineId, must, type StorageId } from '@stormglass/core';
 import * as z from 'zod';
+import { migrateReport } from '@stormglass/migrations';
 import {
   CONTROLLER,
   type EngineChange,
@@ -39,8 +40,7 @@ const member = z.object({
   state: z.enum(['joining', 'ready', 'draining']),
   joinedEpoch: z.number(),
   /**
-   * True while the member's host is not ready for storage nodes. Set only from protocol 24 on, so that all
-   * members compute the same assignment.
+   * True while the member's host is not ready for storage nodes.
    */
   isStarting: z.boolean().optional(),
 });
@@ -243,9 +243,9 @@ const report = z.object({
    * generation.
    */
   hasFoundLoss: z.boolean().optional(),
-  /** The newest protocol version that the member supports. The earliest releases omit it. */
-  protocol: z.number().optional(),
-  /** Absent until the member has the cluster's time, and absent before protocol 27. */
+  /** The newest protocol version that the member supports. */
+  protocol: z.number(),
+  /** Absent until the member has the cluster's time. */
   time: timeReport.optional(),
   /** The epoch in which the member took the reading in `time`. */
   timeEpoch: z.number().optional(),
@@ -258,7 +258,7 @@ export type Reports = ReadonlyMap<MemberId, Report>;
 export function reportsOf(beats: readonly MemberBeat[]): Reports {
   const reports = new Map<MemberId, Report>();
   for (const beat of beats) {
-    const { data } = report.safeParse(jsonOf(beat.report));
+    const { data } = report.safeParse(migrateReport(jsonOf(beat.report)));
     if (data !== undefined) reports.set(beat.member, data);
   }
   return reports;

@@ -62,7 +62,7 @@ export interface MembershipOptions extends StalledMembersOptions {
   readonly engine: Engine;
   readonly network: MachineNetwork;
   readonly timers: Timers;
-  readonly report: () => Omit<Report, 'unlinked'>;
+  readonly report: () => Omit<Report, 'unlinked' | 'protocol'>;
   readonly intent: () => Intent;
   /** A message for another role of this machine has arrived. */
   readonly onMessage: MachineNetworkListener['onMessage'];
@@ -166,7 +166,12 @@ export class Membership {
    */
   reportLoss(): Promise<void> {
     const { engine, self, report } = this.#options;
-    const last: Report = { ...report(), unlinked: [], hasFoundLoss: true };
+    const last: Report = {
+      ...report(),
+      unlinked: [],
+      protocol: PROTOCOL_VERSION,
+      hasFoundLoss: true,
+    };
     return this.#lastly(async () => {
       if (!this.#isSupplanted) await engine.beat(memberIdOf(self), JSON.stringify(last));
       return true;

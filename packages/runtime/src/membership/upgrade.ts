@@ -25,7 +25,7 @@ export function withUpgrade(
   if (state.protocol >= PROTOCOL_VERSION) return state;
   const others = state.members.filter(({ id }) => id !== seen.self.id);
   const reports = others.map((member) => seen.reports.get(memberIdOf(member)));
-  if (reports.some((report) => report !== undefined && (report.protocol ?? 0) < PROTOCOL_VERSION))
+  if (reports.some((report) => report !== undefined && report.protocol < PROTOCOL_VERSION))
     return state.upgradeAtMs === undefined ? state : { ...state, upgradeAtMs: undefined };
   if (reports.includes(undefined)) return state;
   // If no machine is serving, the whole cluster is starting, so upgrade without the delay.

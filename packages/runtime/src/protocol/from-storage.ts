@@ -119,24 +119,22 @@ const usageResult = z.object({
    * whole store.
    */
   usage: z.map(z.string(), z.object({ keys: z.number(), bytes: z.number() })),
-  /** Figures for the whole node. Absent if the sender runs an older release. */
-  totals: z
-    .object({
-      term: z.number(),
-      tombstones: z.number(),
-      memoryBytes: z.number(),
-      /**
-       * The usage and limit of `main`'s budget for large answers. Of the two such budgets, the fuller is
-       * reported.
-       */
-      answerBytes: z.number().optional(),
-      answerBytesMax: z.number().optional(),
-      /**
-       * How long answers are effectively kept: the current age of the last answer dropped for lack of room.
-       */
-      answersKeptMs: z.number().optional(),
-    })
-    .optional(),
+  /** Figures for the whole node. */
+  totals: z.object({
+    term: z.number(),
+    tombstones: z.number(),
+    memoryBytes: z.number(),
+    /**
+     * The usage and limit of `main`'s budget for large answers. Of the two such budgets, the fuller is
+     * reported.
+     */
+    answerBytes: z.number().optional(),
+    answerBytesMax: z.number().optional(),
+    /**
+     * How long answers are effectively kept: the current age of the last answer dropped for lack of room.
+     */
+    answersKeptMs: z.number().optional(),
+  }),
 });
 
 export const fromStorage = [

@@ -1,9 +1,6 @@
 /**
  * The frames between the servers of two machines, and their version. Each connection begins with a hello
  * and its answer. A link then carries frames; a tunnel carries its user's bytes.
- *
- * 1: the first version.
- * 2: the purpose `worker`.
  */
 import * as z from 'zod';
 import type { LinkFrameOf } from './link-frame.ts';
@@ -29,13 +26,6 @@ export const machineHello = z.object({
   to: machine,
 });
 export type MachineHello = z.infer<typeof machineHello>;
-
-/**
- * The version to announce for a purpose. It is the oldest version that supports the purpose, since older
- * machines refuse newer versions.
- */
-export const linkVersionFor = (purpose: MachineHello['purpose']): number =>
-  purpose === 'worker' ? MACHINE_LINK_VERSION : MACHINE_LINK_VERSION_MIN;
 
 export const helloAnswer = z.object({ refusal: z.string().optional() });
 

@@ -80,7 +80,7 @@ export class Compactions {
   async #isDue(): Promise<boolean> {
     const { cluster, keysOfSpaces, tombstonesMin = TOMBSTONES_MIN } = this.#options;
     const nodes = await cluster.client.usageByNode(MAIN_SPACE);
-    const tombstones = nodes.reduce((sum, { totals }) => sum + (totals?.tombstones ?? 0), 0);
+    const tombstones = nodes.reduce((sum, { totals }) => sum + totals.tombstones, 0);
     if (tombstones <= tombstonesMin) return false;
     return tombstones > nodes.reduce((sum, { keys }) => sum + keys, await keysOfSpaces());
   }

@@ -1,12 +1,7 @@
 /**
  * The status of the whole cluster, joined from those of its machines.
  */
-import {
-  type ClusterStatus,
-  type Condition,
-  condition,
-  type MachineStatus,
-} from '@stormglass/contract';
+import { type ClusterStatus, type Condition, type MachineStatus } from '@stormglass/contract';
 import { type Machines, type OwnStatus, upgradeOf } from '@stormglass/control';
 import type { MachineId, StorageId } from '@stormglass/core';
 import { CONTROLLER } from '@stormglass/runtime';
@@ -45,10 +40,8 @@ function startingOf(
 
 /** One condition of each type. It names its machines, unless all have it. */
 function conditionsOf(parts: ReadonlyMap<MachineId, OwnStatus>): Condition[] {
-  const all = [...parts].flatMap(([machine, { conditions = [], newerConditions = [] }]) =>
-    [...conditions, ...newerConditions]
-      .flatMap((one) => condition.safeParse(one).data ?? [])
-      .map((one) => ({ machine, ...one })),
+  const all = [...parts].flatMap(([machine, { conditions = [] }]) =>
+    conditions.map((one) => ({ machine, ...one })),
   );
   return Array.from(
     Map.groupBy(all, ({ type }) => type),

@@ -90,11 +90,9 @@ export async function statusOfMachine(cluster: Cluster, space: SpaceId): Promise
     storage: shares.map(({ id, keys, bytes, totals }) => ({
       id,
       machine,
-      ...(totals && {
-        term: totals.term,
-        tombstones: totals.tombstones,
-        memoryBytes: totals.memoryBytes,
-      }),
+      term: totals.term,
+      tombstones: totals.tombstones,
+      memoryBytes: totals.memoryBytes,
       ringShare: ring.shareOf(id),
       keys,
       bytes,
