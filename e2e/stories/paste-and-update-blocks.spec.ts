@@ -21,7 +21,7 @@ import { expectLegible } from '../drivers/legibility.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 const RELEASED = new URL(
-  '../../apps/studio/src/author/library/testkit/released-blocks.json',
+  '../../apps/studio/src/author/library/testkit/recorded-blocks.json',
   import.meta.url,
 );
 const released = JSON.parse(readFileSync(RELEASED, 'utf8')) as { code: string; lines: string[] }[];

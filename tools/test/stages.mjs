@@ -142,7 +142,7 @@ const VITEST_OF_A_RELEASE = [
   /^(?:packages\/(?:lab|lessons)|tools\/bench)\/.*\.long\.test\.ts$/u,
   /^packages\/simulator\/src\/(?:defects|shrink|run\/swept-).*\.long\.test\.ts$/u,
   /\.install\.test\.ts$/u,
-  /\/released-dags\.long\.test\.ts$/u,
+  /\/recorded-dags\.long\.test\.ts$/u,
   /\/preview-and-run\.long\.test\.ts$/u,
 ];
 

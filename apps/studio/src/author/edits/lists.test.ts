@@ -14,7 +14,7 @@ import { renameCommands } from '../drawing/card-edits.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { differenceLinesOf } from '../drawing/block-updates.ts';
-import released from '../library/testkit/released-blocks.json' with { type: 'json' };
+import released from '../library/testkit/recorded-blocks.json' with { type: 'json' };
 import { findProblems } from '../problems/find-problems.ts';
 import { changeForm } from './actions.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';

@@ -8,7 +8,7 @@ import { findProblems } from '../problems/find-problems.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { Sketch } from '../drawing/sketch.ts';
-import released from '../library/testkit/released-blocks.json' with { type: 'json' };
+import released from '../library/testkit/recorded-blocks.json' with { type: 'json' };
 
 const field = (path: string) => ({ $field: path });
 const COUNT = { ...BLANK_FORMS.merge, key: 'seats' };

@@ -13,7 +13,7 @@ import { formOfReleased } from '../../base/document/released-forms.ts';
 import { RUN_KEY, type Template } from '../../base/document/templates.ts';
 import { sourceOfCode } from './block-sources.ts';
 import { startRecordingService } from './testkit/recording-service.ts';
-import released from './testkit/released-blocks.json' with { type: 'json' };
+import released from './testkit/recorded-blocks.json' with { type: 'json' };
 
 const { api } = await startRealServer();
 const { host, ledger } = await startRecordingService();

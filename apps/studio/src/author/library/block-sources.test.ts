@@ -9,8 +9,8 @@ import { expect, test } from 'vitest';
 import { BLOCK_CODES, blockOfSource, fingerprintOf } from '../../base/document/block-versions.ts';
 import { sourceOfCode } from './block-sources.ts';
 import { buildBlock } from './testkit/build-block.ts';
-import drawn from './testkit/dags-of-1.3.0.json' with { type: 'json' };
-import released from './testkit/released-blocks.json' with { type: 'json' };
+import drawn from './testkit/recorded-dags.json' with { type: 'json' };
+import released from './testkit/recorded-blocks.json' with { type: 'json' };
 
 function portsOf(source: string) {
   const defined = defineFunction({ name: 'block', version: 1, language: 'javascript', source });

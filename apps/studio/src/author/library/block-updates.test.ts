@@ -11,7 +11,7 @@ import { parseStored, printStored } from '../../base/document/stored-document.ts
 import { currentDocument, perform, startHistory, undo } from '../../base/document/undo-history.ts';
 import { sourceOfCode } from './block-sources.ts';
 import { blockUpdateOf } from '../drawing/block-updates.ts';
-import released from './testkit/released-blocks.json' with { type: 'json' };
+import released from './testkit/recorded-blocks.json' with { type: 'json' };
 
 const releasedSource = (code: string) =>
   released.find((one) => one.code === code)?.lines.join('\n');

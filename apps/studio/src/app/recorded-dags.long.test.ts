@@ -1,18 +1,27 @@
-/** DAGs that the studio of 1.3.0 has drawn, opened and published again by today's, on a real server. */
-import { getDag, getFunction, invokeDag, unwrap } from '@stormglass/client';
+/** DAGs that the studios of 1.2.0 and 1.3.0 have drawn, opened and published again by today's, on a real server. */
+import {
+  getDag,
+  getFunction,
+  getKey,
+  invokeDag,
+  putOutboundHosts,
+  unwrap,
+} from '@stormglass/client';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { faultsOf } from '../author/drawing/faults.ts';
 import { getSketch } from '../author/drawing/use-drawing.ts';
-import { changeForm } from '../author/edits/actions.ts';
+import { changeForm, edit } from '../author/edits/actions.ts';
 import { FUNCTIONS } from '../author/edits/testkit/drawer.ts';
-import drawn from '../author/library/testkit/dags-of-1.3.0.json' with { type: 'json' };
-import released from '../author/library/testkit/released-blocks.json' with { type: 'json' };
+import drawn from '../author/library/testkit/recorded-dags.json' with { type: 'json' };
+import released from '../author/library/testkit/recorded-blocks.json' with { type: 'json' };
+import { startRecordingService } from '../author/library/testkit/recording-service.ts';
 import { hasEditorDraft } from '../author/saving/editor-draft.ts';
 import { publishOpen } from '../author/saving/publish.ts';
 import { questionStore } from '../author/saving/question-store.ts';
 import { fakeBackend } from '../base/backend/testkit/fake-backend.ts';
 import { startRealServer } from '../base/backend/testkit/real-server.ts';
 import { fingerprintOf } from '../base/document/block-versions.ts';
+import { optionsOf } from '../base/document/document.ts';
 import { closeDocument, documentStore, setLevel } from '../base/document/document-store.ts';
 import { loadFunctions, loadSource } from '../base/document/function-store.ts';
 import { openDocument } from '../base/document/open-document.ts';
@@ -20,6 +29,7 @@ import { memoryStorage } from '../base/storage/testkit/memory-storage.ts';
 
 const { api } = await startRealServer();
 const { client } = api;
+const { host, ledger } = await startRecordingService();
 
 const SOURCES = new Map(
   [...released.map(({ lines }) => lines.join('\n')), ...FUNCTIONS.map(({ source }) => source)].map(
@@ -27,6 +37,54 @@ const SOURCES = new Map(
   ),
 );
 const BLOCKS = Object.entries(drawn.fingerprints);
+
+/** The functions of 1.2.0, which have a port for each value, by the names of their code. */
+const WITH_PORTS = {
+  requestFields: 'receive',
+  getKey: 'get',
+  addToNumber: 'add',
+  putKeyByFields: 'put-by-fields',
+  httpRequest: 'request',
+};
+const FILLED = { $template: true };
+const field = (name: string) => ({ port: 'fields', path: [name] });
+const DAG_WITH_PORTS = {
+  nodes: [
+    { id: 'request', function: 'requestFields' },
+    { id: 'get-fee', function: 'getKey', arguments: { key: 'fee' } },
+    { id: 'add', function: 'addToNumber' },
+    {
+      id: 'put-order',
+      function: 'putKeyByFields',
+      arguments: { key: FILLED, templates: { key: { text: ['order:', field('id')] } } },
+    },
+    {
+      id: 'post-charge',
+      function: 'httpRequest',
+      arguments: {
+        method: 'POST',
+        url: `http://${host}/charge`,
+        body: FILLED,
+        templates: { body: { members: [['order', { text: [field('id')] }]] } },
+      },
+    },
+  ],
+  edges: [
+    { from: 'get-fee', to: 'add', parameter: 'number' },
+    { from: 'request', to: 'add', parameter: 'amount', value: 'result.total' },
+    { from: 'add', to: 'put-order', parameter: 'value' },
+    { from: 'request', to: 'put-order', parameter: 'fields' },
+    { from: 'put-order', to: 'post-charge' },
+    { from: 'request', to: 'post-charge', parameter: 'fields' },
+  ],
+  layout: {
+    request: { x: 0, y: 0 },
+    'get-fee': { x: 0, y: 200 },
+    add: { x: 320, y: 200 },
+    'put-order': { x: 640, y: 200 },
+    'post-charge': { x: 960, y: 0 },
+  },
+};
 
 const stopConfirming = questionStore.subscribe((pending) => pending?.choose('confirm'));
 
@@ -36,6 +94,10 @@ beforeAll(async () => {
   for (const [name, body] of Object.entries(drawn.dags))
     await api.putDag(name, { ...body, consistency: 'causal' });
   await api.putDag('edited', drawn.dags.filtered);
+  for (const [name, code] of Object.entries(WITH_PORTS))
+    await api.putFunction(name, released.find((block) => block.code === code).lines.join('\n'));
+  await api.putDag('charge', DAG_WITH_PORTS);
+  await unwrap(putOutboundHosts(client, [host]));
   vi.stubGlobal('localStorage', memoryStorage());
   vi.stubGlobal('sessionStorage', memoryStorage());
   vi.stubGlobal('history', { replaceState: () => undefined });
@@ -53,7 +115,8 @@ async function open(name: string) {
   const backend = fakeBackend(client);
   await loadFunctions(backend);
   await openDocument(backend, name, () => Promise.reject(new Error('Every node has its place.')));
-  for (const [block] of BLOCKS) await loadSource(backend, block);
+  for (const block of Object.keys({ ...drawn.fingerprints, ...WITH_PORTS }))
+    await loadSource(backend, block);
   return backend;
 }
 
@@ -103,4 +166,32 @@ test.each([
 
 test.each(['filtered', 'called'])('%s still fails whole on a repeated id', async (name) => {
   expect((await run(name, REPEATED)).problem.detail).toContain('both have "a" there');
+});
+
+test('a DAG of 1.2.0, whose blocks have ports, opens, is edited, is published and still runs', async () => {
+  await api.putKey('fee', 2);
+  async function charge(id: number) {
+    const request = { body: { id, total: 40 } };
+    await unwrap(invokeDag(client, 'charge', { arguments: { request: { request } } }));
+    const { url, body } = ledger.at(-1);
+    return [(await unwrap(getKey(client, `order:${id}`))).value, url, String(body)];
+  }
+  expect(await charge(1)).toEqual([42, '/charge', '{"order":1}']);
+
+  const backend = await open('charge');
+  expect(hasEditorDraft(backend)).toBe(false);
+  expect(faultsOf(getSketch(backend), documentStore.getState().saved.document)).toEqual([]);
+  const { node } = getSketch(backend).card('post-charge');
+  const fixed = { ...node.arguments, url: `http://${host}/v2/charge` };
+  edit(backend, 'Change url', () => [
+    { type: 'set-options', id: node.id, options: { ...optionsOf(node), arguments: fixed } },
+  ]);
+  await publishOpen(backend);
+  expect(documentStore.getState().saveProblem).toBeUndefined();
+
+  expect(await unwrap(getDag(client, 'charge'))).toMatchObject({
+    nodes: DAG_WITH_PORTS.nodes.with(-1, { ...node, arguments: fixed }),
+    edges: DAG_WITH_PORTS.edges,
+  });
+  expect(await charge(2)).toEqual([42, '/v2/charge', '{"order":2}']);
 });
