@@ -1,6 +1,5 @@
 /** Stories: a block's fields keep what was typed or pasted, and its runs do what the panel has shown. */
 import {
-  getDag,
   getInvocation,
   listTriggers,
   putOutboundHosts,
@@ -20,15 +19,15 @@ import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-const RELEASED = new URL(
+const RECORDED = new URL(
   '../../apps/studio/src/author/library/testkit/recorded-blocks.json',
   import.meta.url,
 );
-const released = JSON.parse(readFileSync(RELEASED, 'utf8')) as { code: string; lines: string[] }[];
+const recorded = JSON.parse(readFileSync(RECORDED, 'utf8')) as { code: string; lines: string[] }[];
 
-async function putReleased(api: ApiDriver, codes: Record<string, string>): Promise<void> {
+async function putRecorded(api: ApiDriver, codes: Record<string, string>): Promise<void> {
   for (const [name, code] of Object.entries(codes))
-    await api.putFunction(name, released.find((block) => block.code === code)!.lines.join('\n'));
+    await api.putFunction(name, recorded.find((block) => block.code === code)!.lines.join('\n'));
 }
 
 /** Redirects `/301` and `/302` to `/orders/`, and records every request. */
@@ -225,12 +224,12 @@ test('a request names a redirect, sends no empty filter, and takes one value as 
   await expect(page.getByTestId('exchange')).toContainText('A 302 turned the POST into a GET');
 });
 
-test('an If of 1.3.0 runs as before until its own DAG is updated', async ({
+test('an If with older code runs as before until its own DAG is updated', async ({
   api,
   page,
   studio,
 }) => {
-  await putReleased(api, { requestFields: 'receive', blockIf: 'form-if' });
+  await putRecorded(api, { requestFields: 'receive', blockIf: 'form-if' });
   const conditions = [{ left: { $field: 'request.at' }, test: '>', right: '2027-01-04T12:00:00Z' }];
   const form = { block: 'if', match: 'all', conditions, from: ['request'] };
   for (const name of ['late', 'other'])
@@ -247,11 +246,11 @@ test('an If of 1.3.0 runs as before until its own DAG is updated', async ({
   const urls = [await serve(api, 'late'), await serve(api, 'other')];
   await studio.openDag('late');
   await page.getByRole('button', { name: 'Update the blocks', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText('is-late compares times as instants');
+  await expect(page.getByRole('dialog')).toContainText('is-late is replaced');
   await studio.answer('Update the draft');
   for (const outcome of ['Yes', 'No']) await page.getByTestId(`output-is-late-${outcome}`).click();
   await studio.pressPublish();
-  await expect(page.getByRole('dialog')).toContainText('is-late compares times as instants');
+  await expect(page.getByRole('dialog')).toContainText('is-late is replaced');
   await studio.confirmPublish();
   await studio.expectSaved();
   const answers = urls.map(async (url) =>
@@ -260,56 +259,8 @@ test('an If of 1.3.0 runs as before until its own DAG is updated', async ({
   expect(await Promise.all(answers)).toEqual([{ ok: false }, { ok: true }]);
 });
 
-test('an edited block of 1.2.0 still takes its error line for a missing field', async ({
-  api,
-  page,
-  studio,
-}) => {
-  using service = await startService(api);
-  await putReleased(api, { requestFields: 'receive', httpRequest: 'request', putKey: 'put' });
-  const body = { members: [['amount', { text: [{ port: 'fields', path: ['total'] }] }]] };
-  const request = { method: 'POST', url: `${service.url}/charge`, body: { $template: true } };
-  await api.putDag('hook', {
-    nodes: [
-      { id: 'request', function: 'requestFields' },
-      {
-        id: 'post-charge',
-        function: 'httpRequest',
-        arguments: { ...request, templates: { body } },
-      },
-      { id: 'keep', function: 'putKey', arguments: { key: 'later', value: 1 } },
-    ],
-    edges: [
-      { from: 'request', to: 'post-charge', parameter: 'fields' },
-      { from: 'post-charge', to: 'keep', when: 'error' },
-    ],
-  });
-  const url = await serve(api, 'hook');
-  const block = new BlockDriver(page);
-  await studio.openDag('hook');
-  await studio.selectNode('post-charge');
-  await block.type('URL', 's');
-  await idle(page);
-  await studio.press('Backspace', 'Tab');
-  await studio.expectSaved();
-
-  await block.type('URL', 's');
-  await studio.pressPublish();
-  await expect(page.getByRole('dialog')).toContainText('Changed node: post-charge');
-  await expect(page.getByRole('dialog')).not.toContainText(/(?:Added|Removed) line|400/u);
-  await studio.confirmPublish();
-  await studio.expectSaved();
-  await studio.reload();
-  await studio.selectNode('post-charge');
-  await block.type('URL', '/');
-  await studio.save();
-  expect(JSON.stringify(await unwrap(getDag(api.client, 'hook')))).toContain('/charges/');
-  expect((await post(url, { id: 3 })).status).toBe(200);
-  expect((await api.key('later')).value).toBe(1);
-});
-
 test('every long id names its run', async ({ api }) => {
-  await putReleased(api, { requestFields: 'receive' });
+  await putRecorded(api, { requestFields: 'receive' });
   await api.putDag('wait', {
     runName: 'request.request.body.id',
     nodes: [

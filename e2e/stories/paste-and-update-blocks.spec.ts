@@ -1,16 +1,9 @@
 /**
- * Story: blocks meet real services. A pasted command gets a field deep in a list, and a DAG of 1.2.0 gets
- * today's blocks.
+ * Story: blocks meet real services. A pasted command gets a field deep in a list, and stored blocks
+ * with ports are edited as functions.
  */
 import { readFileSync } from 'node:fs';
-import {
-  getDag,
-  getFunction,
-  getKey,
-  putOutboundHosts,
-  putTrigger,
-  unwrap,
-} from '@stormglass/client';
+import { getDag, getKey, putOutboundHosts, putTrigger, unwrap } from '@stormglass/client';
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -20,13 +13,13 @@ import { BlockDriver } from '../drivers/block-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
-const RELEASED = new URL(
+const RECORDED = new URL(
   '../../apps/studio/src/author/library/testkit/recorded-blocks.json',
   import.meta.url,
 );
-const released = JSON.parse(readFileSync(RELEASED, 'utf8')) as { code: string; lines: string[] }[];
-const releasedSource = (code: string): string =>
-  released.find((one) => one.code === code)?.lines.join('\n') ?? '';
+const recorded = JSON.parse(readFileSync(RECORDED, 'utf8')) as { code: string; lines: string[] }[];
+const recordedSource = (code: string): string =>
+  recorded.find((one) => one.code === code)?.lines.join('\n') ?? '';
 
 const LONG_ID = '7615917337495251231';
 const HTTP = { method: 'POST', path: '/orders', auth: 'none' } as const;
@@ -110,25 +103,24 @@ test('a pasted command keeps its data, and loses its token and its fixed key', a
   expect(JSON.stringify(saved)).not.toContain(token);
 });
 
-test('a DAG of 1.2.0 opens unchanged, and gets the fixes when its author asks', async ({
+test('stored blocks with ports open as functions, whose ports can be edited', async ({
   api,
   page,
   studio,
 }) => {
   using service = await startService();
   await unwrap(putOutboundHosts(api.client, [service.host]));
-  await api.putFunction('httpRequest', releasedSource('request'));
-  await api.putFunction('putKeyByFields', releasedSource('put-by-fields'));
+  await api.putFunction('httpRequest', recordedSource('request'));
+  await api.putFunction('putKeyByFields', recordedSource('put-by-fields'));
   const field = (...path: string[]) => ({ port: 'fields', path });
   const filled = { $template: true };
   const templates = { key: { text: ['order:', field('id')] }, value: { text: [field()] } };
-  const headers = { 'PayPal-Request-Id': '123e4567' };
   await api.putDag('orders', {
     nodes: [
       {
         id: 'post-order',
         function: 'httpRequest',
-        arguments: { method: 'POST', url: `http://${service.host}/order`, headers },
+        arguments: { method: 'POST', url: `http://${service.host}/order` },
       },
       {
         id: 'put-order',
@@ -144,27 +136,13 @@ test('a DAG of 1.2.0 opens unchanged, and gets the fixes when its author asks', 
   );
 
   await studio.openDag('orders');
-  const offer = page.getByRole('button', { name: 'Update the blocks', exact: true });
-  await expect(offer).toBeVisible();
   await studio.expectSaved();
-  await offer.click();
-  await expect(page.getByRole('dialog')).toContainText('keeps every digit');
-  await expectAccessible(page, 'the update of blocks');
-  await studio.answer('Update the draft');
-  await expect(offer).toBeHidden();
-  expect((await post(url, {})).status).toBe(404);
-
-  await studio.pressPublish();
-  await expect(page.getByTestId('fixed-key')).toContainText('PayPal-Request-Id of post-order');
-  await expect(page.getByRole('dialog')).toContainText('The new code of post-order keeps every');
-  await studio.confirmPublish();
-  await studio.expectSaved();
-  expect((await post(url, {})).status).toBe(200);
-  expect(await unwrap(getKey(api.client, `order:${LONG_ID}`))).toMatchObject({
-    value: { id: LONG_ID },
-  });
-  // Other DAGs may use the released function.
-  expect(await unwrap(getFunction(api.client, 'httpRequest'))).toMatchObject({
-    source: releasedSource('request'),
-  });
+  await studio.selectNode('put-order');
+  await expect(page.getByLabel('Port templates')).toContainText('order:');
+  await expectAccessible(page, 'the ports of a stored block');
+  await studio.selectNode('post-order');
+  await new BlockDriver(page).type('Port url', 's');
+  await studio.save();
+  await post(url, {});
+  expect(service.ledger).toMatchObject([{ url: '/orders' }]);
 });

@@ -1,4 +1,4 @@
-/** DAGs that the studios of 1.2.0 and 1.3.0 have drawn, opened and published again by today's, on a real server. */
+/** DAGs that the studios of 1.2.0 and 1.3.0 have drawn, opened and published again on a real server. */
 import {
   getDag,
   getFunction,
@@ -13,7 +13,7 @@ import { getSketch } from '../author/drawing/use-drawing.ts';
 import { changeForm, edit } from '../author/edits/actions.ts';
 import { FUNCTIONS } from '../author/edits/testkit/drawer.ts';
 import drawn from '../author/library/testkit/recorded-dags.json' with { type: 'json' };
-import released from '../author/library/testkit/recorded-blocks.json' with { type: 'json' };
+import { OLDER_SOURCES } from '../author/library/testkit/recorded-blocks.ts';
 import { startRecordingService } from '../author/library/testkit/recording-service.ts';
 import { hasEditorDraft } from '../author/saving/editor-draft.ts';
 import { publishOpen } from '../author/saving/publish.ts';
@@ -32,9 +32,10 @@ const { client } = api;
 const { host, ledger } = await startRecordingService();
 
 const SOURCES = new Map(
-  [...released.map(({ lines }) => lines.join('\n')), ...FUNCTIONS.map(({ source }) => source)].map(
-    (source) => [fingerprintOf(source), source],
-  ),
+  [...OLDER_SOURCES.values(), ...FUNCTIONS.map(({ source }) => source)].map((source) => [
+    fingerprintOf(source),
+    source,
+  ]),
 );
 const BLOCKS = Object.entries(drawn.fingerprints);
 
@@ -95,7 +96,7 @@ beforeAll(async () => {
     await api.putDag(name, { ...body, consistency: 'causal' });
   await api.putDag('edited', drawn.dags.filtered);
   for (const [name, code] of Object.entries(WITH_PORTS))
-    await api.putFunction(name, released.find((block) => block.code === code).lines.join('\n'));
+    await api.putFunction(name, OLDER_SOURCES.get(code));
   await api.putDag('charge', DAG_WITH_PORTS);
   await unwrap(putOutboundHosts(client, [host]));
   vi.stubGlobal('localStorage', memoryStorage());
@@ -150,7 +151,7 @@ test.each([
   const before = await unwrap(getDag(client, name));
   const backend = await open(name);
   expect(hasEditorDraft(backend)).toBe(false);
-  expect(faultsOf(getSketch(backend), documentStore.getState().saved.document)).toEqual([]);
+  expect(faultsOf(getSketch(backend))).toEqual([]);
   // Only a draft can be published, so the level changes, and then changes back.
   for (const level of ['serializable', 'causal'] as const) {
     setLevel(level);
@@ -180,8 +181,9 @@ test('a DAG of 1.2.0, whose blocks have ports, opens, is edited, is published an
 
   const backend = await open('charge');
   expect(hasEditorDraft(backend)).toBe(false);
-  expect(faultsOf(getSketch(backend), documentStore.getState().saved.document)).toEqual([]);
-  const { node } = getSketch(backend).card('post-charge');
+  expect(faultsOf(getSketch(backend))).toEqual([]);
+  const { node, kind } = getSketch(backend).card('post-charge');
+  expect(kind).toBe('function');
   const fixed = { ...node.arguments, url: `http://${host}/v2/charge` };
   edit(backend, 'Change url', () => [
     { type: 'set-options', id: node.id, options: { ...optionsOf(node), arguments: fixed } },

@@ -1,7 +1,7 @@
 /** The line above the canvas: what the example will do, or what the shown run did, and what needs fixing. */
 import { PanelLeftOpen, X } from 'lucide-react';
 import type { ListedRun } from '../../base/address/addresses.ts';
-import { blockOf } from '../../base/document/block-functions.ts';
+import { isBlockNode } from '../../base/document/block-functions.ts';
 import { changeForm } from '../../base/document/run-form-store.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
@@ -52,7 +52,7 @@ export function Headline({ onShowLibrary, otherRun }: HeadlineProps) {
       {!hasRun && <div className={styles['example']}>{example && <example.ExampleHeadline />}</div>}
       {marks && <marks.MarkHeadline hasOtherRun={otherRun !== undefined} />}
       {headline && !hasRun && left && <headline.RetryWithDraft key={left.invocation} run={left} />}
-      <Suspense>{dag.nodes.some(blockOf) && <UpdateBlocks />}</Suspense>
+      <Suspense>{dag.nodes.some(isBlockNode) && <UpdateBlocks />}</Suspense>
       {mocked.length > 0 && (
         <Button
           data-mocks

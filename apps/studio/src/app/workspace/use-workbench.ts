@@ -13,9 +13,7 @@ export function useWorkbench(): boolean {
     output === undefined ? selectedNode : undefined,
   );
   const card = useDrawing().cardById.get(node ?? '');
-  // A block's function is the studio's own, unless an earlier release has made it.
-  const isFunction =
-    card?.node.function !== undefined && (card.form === undefined || card.isReleased);
+  const isFunction = card?.kind === 'function';
   const isShown = isOfLibrary || (isOpen && isFunction);
 
   const linked = useAddressQuery()['node'];

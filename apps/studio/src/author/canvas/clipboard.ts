@@ -12,7 +12,6 @@ import {
   settingsOf,
 } from '@stormglass/core';
 import { type Card, drawingOf } from '../../base/blocks/drawing.ts';
-import { blockOf } from '../../base/document/block-functions.ts';
 import { withNewSeenPrefix } from '../../base/document/box-nodes.ts';
 import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
@@ -21,7 +20,6 @@ import { isFieldEdge } from '../../base/document/field-edges.ts';
 import { withRenamedChips } from '../../base/document/form-renames.ts';
 import { type Form, FORM_PORT, storedFormOf } from '../../base/document/forms.ts';
 import { lostChipsOf, unfilledCommand } from '../../base/document/port-chips.ts';
-import { chipsIn, templatesOf } from '../../base/document/templates.ts';
 import { idBeside, reservedIds, takenIds } from '../../base/document/unused-node-id.ts';
 import { askLateCommands, hasCode, outerCard, setLoose } from '../drawing/line-edits.ts';
 import { Sketch } from '../drawing/sketch.ts';
@@ -115,17 +113,10 @@ function newNamesOf(document: DagDocument, part: DagDocument): Map<NodeId, NodeI
   return names;
 }
 
-/** The ports in which a function, a sub-DAG or a block of an earlier release needs a value. */
+/** The ports in which a function or a sub-DAG needs a value. */
 function neededPortsOf(node: DagNode, callees: Callees | undefined): string[] {
   const { parameters = [], optional = [] } = callees?.get(calleeKey(node)) ?? {};
-  const chips = [...templatesOf(node).values()].flatMap(chipsIn);
-  const hasBody = !['GET', 'HEAD'].some((method) => method === node.arguments?.['method']);
-  return parameters.filter(
-    (port) =>
-      !optional.includes(port) ||
-      (port === 'body' && hasBody && blockOf(node) !== undefined) ||
-      chips.some((chip) => 'port' in chip && chip.port === port),
-  );
+  return parameters.filter((port) => !optional.includes(port));
 }
 
 /** Among blocks, copied cards would otherwise run immediately, and on values of the caller. */
@@ -136,7 +127,7 @@ function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
     drawing.lines.every(({ to, edges }) => to !== id || edges.length === 0);
   const open = cards
     .flatMap((card) => [card, ...card.row])
-    .filter((card) => blockOf(card.node) === card.kind || (drawing.hasBlocks && hasCode(card)))
+    .filter((card) => drawing.hasBlocks && hasCode(card))
     .flatMap(({ node }) =>
       neededPortsOf(node, callees)
         .filter((port) => !hasDefault(node, port))

@@ -7,7 +7,7 @@ import type { FormBlock } from '../../base/document/forms.ts';
 import type { LinkSource } from '../../base/document/lines.ts';
 import { outputId } from '../../base/document/outputs.ts';
 import type { Selection } from '../../base/document/selection-store.ts';
-import { offeredPorts } from '../../base/document/templates.ts';
+import { offeredPorts } from '../../base/document/forms.ts';
 import { formOfNew, type NewBlock, type Where } from '../drawing/card-edits.ts';
 import type { Destination } from './interaction-store.ts';
 import { bringsValue, labelOf, nameOf, wayOf } from './links.ts';

@@ -139,7 +139,7 @@ const extraWidthOf = ({ sketch }: SceneInput, id: string): number =>
 
 /**
  * Whether the places were made for narrow cards, so that these keep their width once somebody moves one.
- * The columns of release 1.3.0 are further apart, and its side branches are closer.
+ * A stored drawing of wide cards has its columns further apart, and its side branches closer.
  */
 function areForNarrowCards({ lines }: Drawing, places: readonly NodePlace[]): boolean {
   const hasFork = new Set(lines.map(({ from }) => from)).size < lines.length;
@@ -370,7 +370,7 @@ export interface SceneWire extends Wire {
   readonly stem: Route;
 }
 
-/** The port that a line fills. On a released block with ports, only its edges say that. */
+/** The port that a line fills. On a wait, only its edges say that. */
 export const portOfLine = ({ port, edges }: Pick<Line, 'port' | 'edges'>): string | undefined =>
   port ?? edges.find(({ parameter }) => parameter !== undefined)?.parameter;
 

@@ -14,9 +14,9 @@ import {
   ITEM_PORT,
   type StoredForm,
   storedFormOf,
+  offeredPorts,
 } from '../../base/document/forms.ts';
 import { drawCommands } from '../../base/document/lines.ts';
-import { offeredPorts } from '../../base/document/templates.ts';
 import {
   idBeside,
   reservedIds,

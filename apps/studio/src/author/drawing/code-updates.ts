@@ -1,5 +1,5 @@
 /**
- * Moves a card's nodes from the code of an earlier release to today's. DAGs share a function by its name,
+ * Moves a card's nodes from older code to today's. DAGs share a function by its name,
  * so today's code is in another function, and no other DAG changes. Pure.
  */
 import type { DagNode, FunctionName } from '@stormglass/core';
@@ -10,7 +10,6 @@ import { optionsOf } from '../../base/document/document.ts';
 import { formCommand } from '../../base/document/form-command.ts';
 import { nodeIn } from '../../base/document/outputs.ts';
 import { type StoredBlock, storedFormOf } from '../../base/document/forms.ts';
-import { newerSettingsOf } from '../../base/document/newer-settings.ts';
 import type { CardFinding } from './finding.ts';
 import type { FunctionOfBlock } from './form-edits.ts';
 import type { Sketch } from './sketch.ts';
@@ -55,7 +54,7 @@ export const canKeyItems = (sketch: Sketch, { id, node }: Card): boolean =>
   storedFormOf(node)?.block === 'row' &&
   nodesOf(sketch, [id]).every((member) => !hasOwnCode(member, sketch.program));
 
-/** In 1.3.0 the server took each item's key from `eachKey`, and a repeated id failed the whole list. */
+/** A box with older code has its items' key in `eachKey`. The current code reads it from the form. */
 function keyByCommands(sketch: Sketch, box: Card): Command[] {
   const list = nodeIn(sketch.document, box.entry);
   const [form, keyBy] = [storedFormOf(list), box.node.eachKey];
@@ -74,38 +73,26 @@ export function updateCodeCommands(
   return repointCommands(sketch, (node) => successors.get(node));
 }
 
-function newerSettingsAmong(nodes: readonly DagNode[]): string {
-  const names = nodes.flatMap((node) => storedFormOf(node) ?? []).flatMap(newerSettingsOf);
-  return [...new Set(names)].map((name) => `\`${name}\``).join(', ');
-}
-
-/** An edit in the studio updates the code, so this finds DAGs that were imported or edited as files. */
-export function outdatedCodeErrors(sketch: Sketch, { id }: Card): CardFinding[] {
-  const settings = newerSettingsAmong(outdatedNodesOf(sketch, [id]).map(({ node }) => node));
-  if (settings === '') return [];
-  return [
-    {
-      severity: 'error',
-      kind: 'outdated-code',
-      card: id,
-      headline: [
-        `The code of ${id} is too old.`,
-        `It would ignore ${settings}. Press Update the blocks.`,
-      ],
-    },
-  ];
-}
-
-/** The studio cannot tell from which release a user's changed copy of a block's code comes. */
-export const changedCodeWarnings = (sketch: Sketch): CardFinding[] =>
+/** A form may have settings that only the block's current code knows. */
+export const otherCodeWarnings = (sketch: Sketch): CardFinding[] =>
   sketch.drawing.cards.flatMap(({ id }): CardFinding | [] => {
-    const changed = nodesOf(sketch, [id]).filter((node) => hasOwnCode(node, sketch.program));
-    const settings = newerSettingsAmong(changed);
-    if (settings === '') return [];
+    const warning = { severity: 'warning', card: id } as const;
+    if (outdatedNodesOf(sketch, [id]).length > 0)
+      return {
+        ...warning,
+        kind: 'outdated-code',
+        headline: [
+          `${id} has older code.`,
+          'It may ignore newer settings. Press Update the blocks.',
+        ],
+      };
+    const isChanged = nodesOf(sketch, [id]).some(
+      (node) => storedFormOf(node) !== undefined && hasOwnCode(node, sketch.program),
+    );
+    if (!isChanged) return [];
     return {
-      severity: 'warning',
+      ...warning,
       kind: 'changed-code',
-      card: id,
-      headline: [`The code of ${id} has been changed.`, `Check that it handles ${settings}.`],
+      headline: [`The code of ${id} has been changed.`, 'Check that it handles every setting.'],
     };
   });

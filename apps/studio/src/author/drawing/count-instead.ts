@@ -15,12 +15,11 @@ import {
   textValue,
 } from '../../base/document/form-values.ts';
 import { chipsInForm, type Form, FORM_PORT } from '../../base/document/forms.ts';
-import { drawCommands } from '../../base/document/lines.ts';
 import { removeCardCommands, renameCommands } from './card-edits.ts';
 import { isSameKey, keyOf } from './card-keys.ts';
 import { unusedNameOf } from './card-names.ts';
 import type { Fix } from './finding.ts';
-import { type Edit, removeEdges } from './line-edits.ts';
+import { type Edit } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
 
 export interface CountPlan {
@@ -102,12 +101,6 @@ export const countInsteadFix = (putId: NodeId): Fix => ({
     const options = { ...optionsOf(add.node), arguments: { [FORM_PORT]: count } };
     const place = sketch.document.places.get(get.id);
     const changed: Command[] = [
-      // The lines of a block of 1.1.0 or 1.2.0 lead into ports, which a Count does not have.
-      removeEdges(sketch.document.edges.filter(({ to }) => to === add.id || to === put.id)),
-      ...drawCommands([
-        { from: get.id, to: add.id },
-        { from: add.id, to: put.id },
-      ]),
       { type: 'set-options', id: add.id, options, function: functionOf('merge') },
       { type: 'move-nodes', places: place === undefined ? [] : [[add.id, place]] },
     ];

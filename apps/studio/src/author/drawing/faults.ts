@@ -6,8 +6,6 @@ import { type DagEdge, NEVER } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { continues, type Outcome } from '../../base/blocks/outcomes.ts';
-import { calleeKey } from '../../base/document/callees.ts';
-import type { DagDocument } from '../../base/document/document.ts';
 import {
   type Chip,
   type FieldChip,
@@ -26,9 +24,7 @@ import {
   slotsOf,
   storedFormOf,
 } from '../../base/document/forms.ts';
-import { chipOfEdge } from '../../base/document/released-forms.ts';
-import { isFieldPort } from '../../base/document/templates.ts';
-import { outdatedCodeErrors } from './code-updates.ts';
+import { chipOfEdge } from '../../base/document/port-chips.ts';
 import { joinOf, runsWith } from './join.ts';
 import { isEmpty } from './row-edits.ts';
 import type { Sketch } from './sketch.ts';
@@ -180,42 +176,12 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
   ];
 }
 
-/** A released block whose needed port has lost its value would take it from the caller. */
-function openPortFaults(
-  { document, callees }: Sketch,
-  { node, kind }: Card,
-  published: DagDocument | undefined,
-): Found[] {
-  if (['function', 'dag', 'wait'].includes(kind)) return [];
-  const isOpen = ({ nodes, edges }: DagDocument, port: string) =>
-    nodes.some(({ id, arguments: fixed }) => id === node.id && fixed?.[port] === undefined) &&
-    edges.every(({ to, parameter }) => to !== node.id || parameter !== port);
-  const { parameters = [], optional = [] } = callees?.get(calleeKey(node)) ?? {};
-  return parameters
-    .filter((port) => !optional.includes(port) || port === 'body')
-    .filter(
-      (port) =>
-        published !== undefined &&
-        published.places.has(node.id) &&
-        isOpen(document, port) &&
-        !isOpen(published, port),
-    )
-    .map((port) => ({
-      kind: 'empty',
-      row: `port:${port}`,
-      headline: [MISSING, `Give ${node.id} its \`${port}\`.`],
-    }));
-}
-
 function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card): Found[] {
   const own = document.unfilled?.filter((one) => one.node === node.id && kind !== 'each') ?? [];
   return own.map(({ port, chip: edge }): Found => {
     const [row, chip] = [`port:${port}`, edge && chipOfEdge(edge)];
-    const ask = isFieldPort(port)
-      ? `${id} has lost its fields. Take a new block from the library.`
-      : `Give ${id} its \`${port}\`.`;
     if (edge === undefined || chip === undefined)
-      return { kind: 'empty', row, headline: [MISSING, ask] };
+      return { kind: 'empty', row, headline: [MISSING, `Give ${id} its \`${port}\`.`] };
     const advice = document.places.has(edge.from)
       ? `${edge.from} does not come before ${id}.`
       : 'Its source no longer exists. Choose another field.';
@@ -268,16 +234,15 @@ function adviceAt(end: Outcome['end']): string {
     : 'Add a block there, or click it if the run ends there.';
 }
 
-function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefined): Found[] {
+function cardFaults(sketch: Sketch, card: Card): Found[] {
   const { id, form, outcomes } = card;
   const { lines } = sketch.drawing;
   const isFirstGrey =
     !card.isReached && card.box === undefined && lines.every(({ to }) => to !== id);
-  // The DAGs of earlier releases have run as they are.
+  // A DAG of functions may join its lines in any way.
   const hasForms = sketch.document.nodes.some((node) => storedFormOf(node) !== undefined);
   const join = hasForms && card.isReached ? joinOf(sketch, card) : undefined;
   const rival = card.kind === 'respond' ? rivalOf(sketch, card) : undefined;
-  const unfilled = unfilledFaults(sketch, card);
   const named = (source: string) => (source === START ? 'the start' : source);
   const found: readonly (Found | false)[] = [
     isFirstGrey && {
@@ -285,16 +250,9 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
       row: undefined,
       headline: [`Nothing leads to ${id}.`, 'Draw a line to it, or delete it.'],
     },
-    ...(card.box === undefined ? outdatedCodeErrors(sketch, card) : []),
-    ...unfilled,
+    ...unfilledFaults(sketch, card),
     ...(hasForms && card.isReached ? lackingFaults(sketch, card) : []),
-    ...(form === undefined
-      ? openPortFaults(sketch, card, published).filter(({ row }) =>
-          unfilled.every((one) => one.row !== row),
-        )
-      : card.isReleased
-        ? []
-        : formFaults(sketch, card, form)),
+    ...(form === undefined ? [] : formFaults(sketch, card, form)),
     card.kind === 'each' &&
       card.row.length === 0 && {
         kind: 'row',
@@ -330,24 +288,21 @@ function cardFaults(sketch: Sketch, card: Card, published: DagDocument | undefin
   return found.filter((one) => one !== false);
 }
 
-const known = new WeakMap<
-  Sketch,
-  { readonly published: unknown; readonly faults: readonly CardFinding[] }
->();
+const known = new WeakMap<Sketch, readonly CardFinding[]>();
 
 /** In the order of the cards, and those of outcomes last, since they are open for as long as one draws on. */
-export function faultsOf(sketch: Sketch, published?: DagDocument): readonly CardFinding[] {
+export function faultsOf(sketch: Sketch): readonly CardFinding[] {
   const before = known.get(sketch);
-  if (before !== undefined && before.published === published) return before.faults;
+  if (before !== undefined) return before;
   const faults = [...sketch.drawing.cardById.values()]
     .flatMap((card) =>
-      cardFaults(sketch, card, published).map((fault): CardFinding => ({
+      cardFaults(sketch, card).map((fault): CardFinding => ({
         ...fault,
         severity: 'error',
         card: card.id,
       })),
     )
     .toSorted((a, b) => Number(a.kind === 'outcome') - Number(b.kind === 'outcome'));
-  known.set(sketch, { published, faults });
+  known.set(sketch, faults);
   return faults;
 }

@@ -1,11 +1,5 @@
 /** The commands that change what a card is given: a block's form, or a field in a port. Pure. */
-import {
-  type DagEdge,
-  type FunctionName,
-  hasDefault,
-  isErrorEdge,
-  type NodeId,
-} from '@stormglass/core';
+import { type FunctionName, hasDefault, isErrorEdge, type NodeId } from '@stormglass/core';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
@@ -33,10 +27,8 @@ import {
 } from '../../base/document/forms.ts';
 import { drawCommands } from '../../base/document/lines.ts';
 import { nodeIn } from '../../base/document/outputs.ts';
-import { unfilledCommand, withoutPort } from '../../base/document/port-chips.ts';
-import { chipOfEdge } from '../../base/document/released-forms.ts';
+import { chipOfEdge, unfilledCommand, withoutPort } from '../../base/document/port-chips.ts';
 import { memberPath } from '../fields/fields.ts';
-import { runsWith } from './join.ts';
 import { type Edit, removeEdges, removeLineCommands } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
 import { definitionOf, fitsInForEach } from '../../base/blocks/kinds/table.ts';
@@ -66,56 +58,6 @@ function storeForm(sketch: Sketch, id: NodeId, form: StoredForm): Edit {
 export const rowCommands = (sketch: Sketch, box: Card, row: readonly RowForm[]): Edit =>
   storeForm(sketch, box.node.id, { ...rowFormOf(box), block: 'row', row });
 
-/** The lines of a released block as edges that only order; `undefined` if it would then run in other runs. */
-function orderingEdgesOf(sketch: Sketch, id: NodeId): DagEdge[] | undefined {
-  const { drawing, possible } = sketch;
-  const { formulas } = possible;
-  const all = possible.edgesInto(id);
-  const drawn = all.filter((edge) => !drawing.portChips.has(edge));
-  const isPort = (edge: DagEdge) => edge.parameter !== undefined;
-  const candidates = [
-    { edges: drawn, isNeeded: () => false },
-    { edges: drawn, isNeeded: isPort },
-    { edges: all, isNeeded: isPort },
-  ];
-  for (const { edges, isNeeded } of candidates) {
-    const groups = [...Map.groupBy(edges, ({ from, when }) => `${from} ${when}`).values()];
-    const after = groups.flatMap(([edge, ...alike]) => {
-      if (edge === undefined) return [];
-      const isRequired = [edge, ...alike].some((one) => one.required === true || isNeeded(one));
-      const required = isRequired ? { required: true } : {};
-      return { taken: possible.taken(edge), from: edge.from, to: id, when: edge.when, ...required };
-    });
-    if (runsWith(sketch, id, after) === possible.runs(id) && !formulas.isExhausted)
-      return after.map(({ taken: _taken, when, ...edge }) =>
-        when === undefined ? edge : { ...edge, when },
-      );
-  }
-  return undefined;
-}
-
-function moveReleased(
-  sketch: Sketch,
-  { id, node }: Card,
-  form: Form,
-  functionOf: FunctionOfBlock,
-): Edit {
-  const after = orderingEdgesOf(sketch, id);
-  if (after === undefined)
-    return (
-      `${id} comes from an earlier release, and this edit would change when it runs. Take a ` +
-      'new block from the library.'
-    );
-  const hasErrorLine = sketch.document.edges.some((edge) => edge.from === id && isErrorEdge(edge));
-  const stored: StoredForm = hasErrorLine ? { ...form, catchesFields: true } : form;
-  const options = { ...optionsOf(node), arguments: { [FORM_PORT]: stored } };
-  return [
-    removeEdges(sketch.drawing.precedence.linesInto(id)),
-    { type: 'set-options', id, options, function: functionOf(form.block) },
-    ...drawCommands(after),
-  ];
-}
-
 export const usesParts = (form: Form): boolean =>
   chipsInForm(form).some((chip) => isFieldChip(chip) && originOf(chip).node === PARTS);
 
@@ -133,13 +75,7 @@ function partsCommands(
   ];
 }
 
-function ownFormCommands(
-  sketch: Sketch,
-  card: Card,
-  form: Form,
-  functionOf: FunctionOfBlock,
-): Edit {
-  if (card.isReleased) return moveReleased(sketch, card, form, functionOf);
+function ownFormCommands(sketch: Sketch, card: Card, form: Form): Edit {
   if (card.box === undefined) return storeForm(sketch, card.entry, form);
   if (!fitsInForEach(form)) return definitionOf(form).refusalInForEach?.(form) ?? '';
   return rowCommands(
@@ -196,7 +132,7 @@ export function formCommands(
 ): Edit {
   const card = sketch.card(id);
   if (card?.form?.block !== form.block) return `${id} is no longer there.`;
-  const commands = ownFormCommands(sketch, card, withoutRedundantElse(form), functionOf);
+  const commands = ownFormCommands(sketch, card, withoutRedundantElse(form));
   if (typeof commands === 'string') return commands;
   const moved = outcomeCommands(sketch, card, form);
   return typeof moved === 'string'

@@ -6,8 +6,12 @@ import type { Command } from '../../base/document/command.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import { drawCommands, edgeBetween, linesOf } from '../../base/document/lines.ts';
 import { nodeIn, type Output, type WithOutputs } from '../../base/document/outputs.ts';
-import { isUnfilled, lostChipCommands, unfilledCommand } from '../../base/document/port-chips.ts';
-import { chipOfEdge } from '../../base/document/released-forms.ts';
+import {
+  chipOfEdge,
+  isUnfilled,
+  lostChipCommands,
+  unfilledCommand,
+} from '../../base/document/port-chips.ts';
 import { waitsForValue } from '../../base/text/wait-outcomes.ts';
 import type { Sketch } from './sketch.ts';
 

@@ -208,12 +208,11 @@ export function changeForm(
 ): Promise<Refusal> {
   const sketch = getSketch(backend);
   const key = mergeKey && `${id} ${mergeKey}`;
-  // A merged edit is made again from the document before it, where the block may still be the released one.
+  // A merged edit is made again from the document before it, where the block may still have older code.
   const { documents, done } = documentStore.getState().history;
   const isMerged = typing !== undefined && typing.key === key;
   const sketches = isMerged ? [sketch, getSketch(backend, documents[done - 1])] : [sketch];
   const blocks = [
-    ...(sketches.some((candidate) => candidate.card(id)?.isReleased) ? [form.block] : []),
     ...(usesParts(form) && sketches.some(({ drawing }) => drawing.start.parts === undefined)
       ? (['parts'] as const)
       : []),

@@ -151,20 +151,6 @@ describe('grey is', () => {
     drawer.remove('a', 'b');
     expect(drawer.faults).toEqual(['c grey']);
   });
-
-  test('a pasted block of an earlier release, whose open port is amber', () => {
-    const drawer = new Drawer({
-      nodes: [
-        { id: 'get', function: 'getKey', arguments: { key: 'a' } },
-        { id: 'put', function: 'putKey', arguments: { key: 'b' } },
-      ],
-      edges: [{ from: 'get', to: 'put', parameter: 'value' }],
-    });
-    drawer.paste(drawer.copy('put'));
-    expect(drawer.faults).toEqual(['put2 grey', 'put2 empty']);
-    drawer.connect('get', 'put2', 'value');
-    expect(drawer.faults).toEqual([]);
-  });
 });
 
 describe('deleting a card between two joins', () => {

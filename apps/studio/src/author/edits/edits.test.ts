@@ -108,18 +108,6 @@ describe('deleting', () => {
     );
     expect(drawer.faults).toEqual(['log grey']);
   });
-
-  test('a line into a released block makes its open port amber', () => {
-    const drawer = new Drawer({
-      nodes: [
-        { id: 'get', function: 'getKey', arguments: { key: 'a' } },
-        { id: 'put', function: 'putKey', arguments: { key: 'b' } },
-      ],
-      edges: [{ from: 'get', to: 'put', parameter: 'value' }],
-    });
-    drawer.remove('get');
-    expect(drawer.faults).toEqual(['put empty']);
-  });
 });
 
 test('an empty slot is amber, and so is an outcome of If until it has a line or a click', () => {
@@ -274,51 +262,6 @@ test('the query and the headers have a node only while a chip uses them', () => 
   expect([drawer.lines, drawer.faults]).toEqual([['@start > keep'], []]);
   drawer.change('keep', put());
   expect(bodyOf(drawer).nodes.map(({ id }) => id)).toEqual(['request', 'keep']);
-});
-
-describe('a released block', () => {
-  const JAR = {
-    nodes: [
-      { id: 'ask', wait: { answer: 'yes-no' } },
-      { id: 'get', function: 'getKey', arguments: { key: 'coins' } },
-      { id: 'add', function: 'addToNumber', arguments: { amount: 1 } },
-      { id: 'put', function: 'putKey', arguments: { key: 'coins' } },
-    ],
-    edges: [
-      { from: 'get', to: 'add', parameter: 'number' },
-      { from: 'add', to: 'put', parameter: 'value' },
-      { from: 'ask', to: 'put', when: 'result.ok' },
-    ],
-  };
-
-  test('reads as a form, and stays as it is until that is edited', () => {
-    const drawer = new Drawer(JAR);
-    expect(drawer.sketch.card('put')).toMatchObject({
-      isReleased: true,
-      form: put(field('add'), 'coins'),
-    });
-    drawer.edit([{ type: 'move-nodes', places: [['put', { x: 8, y: 8 }]] }]);
-    expect([bodyOf(drawer), drawer.faults]).toMatchObject([JAR, []]);
-  });
-
-  test('then runs in the same runs: the value does not stand in for the approval', () => {
-    const drawer = new Drawer(JAR);
-    drawer.change('put', put(field('add'), 'jar'));
-    expect(drawer.sketch.card('put').node.function).toBe('blockPut');
-    expect(
-      bodyOf(drawer).edges.filter(({ to, parameter }) => to === 'put' && parameter === undefined),
-    ).toEqual([
-      { from: 'ask', to: 'put', when: 'result.ok' },
-      { from: 'add', to: 'put', required: true },
-    ]);
-  });
-
-  test('keeps its ports while one is open', () => {
-    const { sketch, faults } = new Drawer({
-      nodes: [{ id: 'put', function: 'putKey', arguments: { key: 'k' } }],
-    });
-    expect([sketch.card('put').form, faults]).toEqual([undefined, []]);
-  });
 });
 
 describe('the marks of blocks', () => {
@@ -574,20 +517,20 @@ test('an If takes a missing parameter as no value, but asks before it compares a
   expect(fitted(sketch, preview, above, above).left).toEqual(left);
 });
 
-test('as a form, a released block still tells a missing field from null', async () => {
-  const url = 'https://pay.example/';
-  const drawer = new Drawer({
-    nodes: [
-      { id: 'request', function: 'requestFields' },
-      { id: 'add', function: 'addToNumber', arguments: { number: 5 } },
-      { id: 'send', function: 'httpRequest', arguments: { url, method: 'POST' } },
+test('a stored chip may tell a missing field from null', async () => {
+  const [tip, url] = [field('request.tip'), 'https://pay.example/'];
+  const drawer = drawn(
+    ['add', { block: 'add', number: 5, amount: { ...tip, else: 0, onlyIf: 'null' } }],
+    [
+      'send',
+      {
+        block: 'request',
+        method: 'POST',
+        url,
+        body: { ...tip, leaveOut: true, onlyIf: 'missing' },
+      },
     ],
-    edges: [
-      { from: 'request', to: 'add', parameter: 'amount', value: 'result.tip' },
-      { from: 'request', to: 'send', parameter: 'body', value: 'result.tip' },
-    ],
-  });
-  for (const id of ['add', 'send']) drawer.change(id, drawer.sketch.card(id).form);
+  );
   const playedWith = async (body: object) => {
     const { cards } = await drawer.play({ body });
     return [

@@ -1,4 +1,4 @@
-// The settings of lists in the editor: readings, warnings with their fixes, and the code of earlier releases.
+// The settings of lists in the editor: readings, warnings with their fixes, and older code.
 import { expect, test } from 'vitest';
 import { fakeBackend } from '../../base/backend/testkit/fake-backend.ts';
 import { documentStore, getDocument } from '../../base/document/document-store.ts';
@@ -13,8 +13,8 @@ import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
-import { differenceLinesOf } from '../drawing/block-updates.ts';
-import released from '../library/testkit/recorded-blocks.json' with { type: 'json' };
+import { updateLinesOf } from '../drawing/block-updates.ts';
+import { OLDER_SOURCES } from '../library/testkit/recorded-blocks.ts';
 import { findProblems } from '../problems/find-problems.ts';
 import { changeForm } from './actions.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
@@ -167,14 +167,13 @@ test.each([
   expect((await playEach(form, { results: new Map() })).items).toEqual([{ id: 'a', item }]);
 });
 
-/** The server has the code of 1.3.0 under the plain names, and today's under those with a 2. */
-function openReleased(drawer: Drawer) {
+/** The server has older code under the plain names, and today's under those with a 2. */
+function openWithOlderCode(drawer: Drawer) {
   const backend = fakeBackend({ request: () => new Promise(() => undefined) });
-  const old = Object.entries(FORM_FUNCTIONS).flatMap(([block, name]) =>
-    released.flatMap(({ release, code, lines }) =>
-      release === '1.3.0' && code === `form-${block}` ? { name, source: lines.join('\n') } : [],
-    ),
-  );
+  const old = Object.entries(FORM_FUNCTIONS).flatMap(([block, name]) => {
+    const source = OLDER_SOURCES.get(`form-${block}`);
+    return source === undefined ? [] : { name, source };
+  });
   const today = FUNCTIONS.map((fn) =>
     old.some(({ name }) => name === fn.name) ? { ...fn, name: `${fn.name}2` } : fn,
   );
@@ -184,14 +183,14 @@ function openReleased(drawer: Drawer) {
   return backend;
 }
 
-test('an edit gives all three nodes of a released box new code, and no other node', async () => {
+test('an edit gives all three nodes of a box with older code new code, and no other node', async () => {
   const drawer = boxWith({}, POST);
   drawer.add('other', { ...PUT, value: 1 }, 'all');
   const { node } = drawer.sketch.card('all');
   drawer.edit([
     { type: 'set-options', id: node.id, options: { ...optionsOf(node), eachKey: 'sku' } },
   ]);
-  const backend = openReleased(drawer);
+  const backend = openWithOlderCode(drawer);
   const { program } = getSketch(backend);
   await changeForm(backend, 'step0', { ...POST, method: 'PUT' });
   expect(getDocument().nodes.map((own) => own.function)).toEqual([
@@ -206,23 +205,9 @@ test('an edit gives all three nodes of a released box new code, and no other nod
     node: { eachKey: 'id' },
   });
   expect(functionStoreOf(backend).getState().drafts.size).toBe(0);
-  expect(differenceLinesOf(program, (own) => (own.id === 'other' ? undefined : own))).toEqual([
-    expect.stringContaining('of all also runs an item whose id is repeated'),
-    expect.stringContaining('of all fails if an unsafe request gets 301'),
-    expect.stringContaining('of all reads every integer beyond 2^53 as text'),
-    expect.stringContaining('of all may refuse the retry'),
+  expect(updateLinesOf(program, ({ id }) => id !== 'other')).toEqual([
+    expect.stringContaining('The older code of all is replaced'),
   ]);
-});
-
-test.each([
-  [ONLY_NEW, POST, true],
-  [{}, { ...PUT, ttlMs: 5 }, true],
-  [{}, { ...PUT, value: { $item: 'lines', as: 'sum' } }, true],
-  [{}, { block: 'delete', key: 'last' }, true],
-  [{}, PUT, false],
-])('with released code, a box with %j and %j is an error: %s', (settings, inner, isError) => {
-  const faults = faultsOf(getSketch(openReleased(boxWith(settings, inner))));
-  expect(faults.some(({ kind }) => kind === 'outdated-code')).toBe(isError);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-// The example shows what a run does, also with mocks, names of items and blocks of earlier releases.
+// The example shows what a run does, also with mocks and names of items.
 import { expect, test } from 'vitest';
 import { storedFormOf } from '../../base/document/forms.ts';
 import { mockResultsOf } from '../../base/run/form/start-run.ts';
@@ -125,46 +125,4 @@ test.each([
   drawer.add('it', { block: 'respond', status: 200, headers, body: { $field: 'request.n' } });
   const { result } = (await drawer.play({ body: { n: value } })).cards.get('it');
   expect(result).toEqual({ statusCode: 200, headers: sent ?? headers, body });
-});
-
-const afterRequest = (node: object, edge: object) =>
-  new Drawer({
-    nodes: [
-      { id: 'request', function: 'requestFields' },
-      { id: 'it', ...node },
-    ],
-    edges: [{ from: 'request', to: 'it', ...edge }],
-  });
-
-/** Before and after an edit has moved the block to today's function. */
-async function beforeAndAfter(drawer: Drawer, body: object) {
-  const before = (await drawer.play({ body })).cards.get('it');
-  expect(drawer.change('it', drawer.sketch.card('it').form)).toBeUndefined();
-  return [before, (await drawer.play({ body })).cards.get('it')];
-}
-
-test.each([
-  ['application/xml', 'a&#60;b'],
-  ['application/x-www-form-urlencoded', 'a%3Cb'],
-  ['application/json', '"a<b"'],
-])('a released request with one field as its %s sends %s', async (type, sent) => {
-  const fixed = {
-    ...{ url: POST.url, method: 'POST', headers: { 'Content-Type': type } },
-    body: { $template: true },
-    templates: { body: { text: [{ port: 'fields', path: ['n'] }] } },
-  };
-  const drawer = afterRequest(
-    { function: 'httpRequest', arguments: fixed },
-    { parameter: 'fields' },
-  );
-  const played = await beforeAndAfter(drawer, { n: 'a<b' });
-  expect(played.map(({ operations }) => operations[0].body)).toEqual([sent, sent]);
-});
-
-test('a released Add takes an amount of null as 0, and fails without one', async () => {
-  const node = { function: 'addToNumber', arguments: { number: 5 } };
-  const drawer = afterRequest(node, { parameter: 'amount', value: 'result.tip' });
-  expect((await drawer.play({ body: {} })).cards.get('it').error).toBeDefined();
-  const played = await beforeAndAfter(drawer, { tip: null });
-  expect(played.map(({ result }) => result)).toEqual([5, 5]);
 });

@@ -94,7 +94,7 @@ test('null is refused before any block runs, if a block would fail at it', async
   ]);
 });
 
-test('the start of an earlier release stays as it is', () => {
+test('a stored start that checks nothing stays as it is', () => {
   const request = { id: 'request', function: 'requestFields' };
   const drawer = new Drawer({ nodes: [request] });
   drawer.add('keep', put(field('id')));

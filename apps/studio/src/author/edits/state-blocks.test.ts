@@ -8,7 +8,7 @@ import { findProblems } from '../problems/find-problems.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { Sketch } from '../drawing/sketch.ts';
-import released from '../library/testkit/recorded-blocks.json' with { type: 'json' };
+import { OLDER_SOURCES } from '../library/testkit/recorded-blocks.ts';
 
 const field = (path: string) => ({ $field: path });
 const COUNT = { ...BLANK_FORMS.merge, key: 'seats' };
@@ -156,28 +156,6 @@ test('Count instead takes a new key in one step, keeps the level, and gives the 
   expect(cards.get('tell').result.body).toEqual({ total: 13 });
 });
 
-test('Count instead also replaces the blocks of 1.2.0', () => {
-  const drawer = new Drawer({
-    nodes: [
-      { id: 'get', function: 'getKey', arguments: { key: 'jar' } },
-      { id: 'add', function: 'addToNumber', arguments: { amount: 1 } },
-      { id: 'put', function: 'putKey', arguments: { key: 'jar' } },
-    ],
-    edges: [
-      { from: 'get', to: 'add', parameter: 'number' },
-      { from: 'add', to: 'put', parameter: 'value' },
-    ],
-  });
-  expect(countInstead(drawer)).toBeUndefined();
-  expect(toDagBody(drawer.sketch.document).nodes).toEqual([
-    {
-      id: 'count-jar',
-      function: 'blockMerge',
-      arguments: { form: { ...COUNT, key: 'count:jar' } },
-    },
-  ]);
-});
-
 test.each([
   ['the Put expires', { put: { ...JAR.put, ttlMs: 1_000 } }],
   ['the Put has another key', { put: { ...JAR.put, key: 'other' } }],
@@ -190,18 +168,14 @@ test.each([
   expect(countPlanOf(chain({ ...JAR, ...changes }).sketch, 'put')).toBeUndefined();
 });
 
-test('a Put with the code of 1.3.0 is saved as it was, and a new setting in it is an error', () => {
-  const source = released.find(({ code }) => code === 'form-put').lines.join('\n');
-  function open(settings: object) {
-    const form = { block: 'put', key: 'k', value: 1, ...settings };
-    const nodes = [{ id: 'put', function: 'blockPut', arguments: { form } }];
-    const { document, callees } = new Drawer({ nodes }).sketch;
-    expect(toDagBody(document).nodes).toEqual(nodes);
-    return problemsOf({ sketch: new Sketch(document, callees, [{ name: 'blockPut', source }]) });
-  }
-  expect([open({}), open({ onlyIfNew: true }), open({ ttlMs: 1_000 })]).toEqual([
-    [],
-    ['put outdated-code'],
-    ['put outdated-code'],
-  ]);
+test.each([
+  [OLDER_SOURCES.get('form-put'), 'put outdated-code'],
+  ['export default () => 1', 'put changed-code'],
+])('a Put with other code is saved as it was, and gets a warning (%#)', (source, warning) => {
+  const form = { block: 'put', key: 'k', value: 1 };
+  const nodes = [{ id: 'put', function: 'blockPut', arguments: { form } }];
+  const { document, callees } = new Drawer({ nodes }).sketch;
+  expect(toDagBody(document).nodes).toEqual(nodes);
+  const sketch = new Sketch(document, callees, [{ name: 'blockPut', source }]);
+  expect(problemsOf({ sketch })).toEqual([warning]);
 });

@@ -19,7 +19,7 @@ test('typing changes only the current example, even while another is equal to it
   expect([savedOf('typed'), formOf('typed').texts]).toEqual([['Example 1: 1'], texts('1')]);
 });
 
-test('the saved inputs of an earlier release are examples, and an unsaved one is not lost', () => {
+test('saved inputs are examples, and an unsaved one is not lost', () => {
   changeForm('old', { saved: new Map([['small', texts('1')]]), texts: texts('5') });
   addExample('old', texts('9'));
   expect(savedOf('old')).toEqual(['small: 1', 'Example 2: 5', 'Example 3: 9']);

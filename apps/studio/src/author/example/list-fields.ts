@@ -42,8 +42,8 @@ export function withListsMarked(sketch: Sketch, preview: Preview, card: string, 
 /** The commands that mark the lists in all blocks with a form. */
 export function markListsCommands(sketch: Sketch, preview: Preview): Command[] {
   const commands: Command[] = [];
-  for (const { id, form, isReleased } of sketch.drawing.cardById.values()) {
-    if (form === undefined || isReleased) continue;
+  for (const { id, form } of sketch.drawing.cardById.values()) {
+    if (form === undefined) continue;
     const next = withListsMarked(sketch, preview, id, form);
     if (JSON.stringify(next) === JSON.stringify(form)) continue;
     // The blocks of a box share a node, so each edit builds on the one before.

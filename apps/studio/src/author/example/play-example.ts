@@ -19,17 +19,16 @@ import { hasOwnCode } from '../../base/blocks/program.ts';
 import { sourceName } from '../../base/document/field-edges.ts';
 import { originOf } from '../../base/document/form-values.ts';
 import { FORM_PORT, FROM_PORTS, storedFormOf } from '../../base/document/forms.ts';
-import { chipOfEdge } from '../../base/document/released-forms.ts';
+import { chipOfEdge } from '../../base/document/port-chips.ts';
 import { checksRequest } from '../../base/document/request-needs.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import checkedReceive from '../../base/blocks/code/checked-receive.ts';
 import { playParts } from '../../base/blocks/code/parts.ts';
-import receive from '../../base/blocks/code/receive.ts';
 import { failureOnItsWay } from './passed-by.ts';
 import { playBox } from './play-box.ts';
-import { playForm, playReleasedAdd, type PlayContext } from './play-form.ts';
+import { playForm, type PlayContext } from './play-form.ts';
 import {
   type CardPreview,
   hasUnknown,
@@ -302,8 +301,6 @@ class Play {
       if (known.origin !== 'mock') return playBox(card, form, given);
       return { ...(await playBox(card, { ...form, list: [] }, given)), ...known };
     }
-    if (card.isReleased && form.block === 'add' && known.origin !== 'mock')
-      return { ...NOTHING, ...playReleasedAdd(form, this.#portsOf(node, way)) };
     const around = this.#around(node, way, known.result);
     if (form.block === 'request' && form.pages !== undefined) {
       const played = await playForm(form, { ...around, isAnswerWhole: isOfAllPages(known) });
@@ -352,7 +349,7 @@ export async function playExample(sketch: Sketch, example: Example): Promise<Pre
   const play = new Play(sketch, example);
   const given = receiver && example.given(receiver.id, 'request');
   const request = isRecord(given) ? given : undefined;
-  const start = { ...NOTHING, result: receiver && (request ? receive(request) : UNKNOWN) };
+  const start = { ...NOTHING, result: receiver && (request ? checkedReceive(request) : UNKNOWN) };
   const names = Object.keys(Object(request?.['headers'])).map((name) => name.toLowerCase());
   const all = playParts({ names }, request ?? {});
   const error = receiver && request && refusalAt(receiver, request);

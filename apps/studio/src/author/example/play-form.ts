@@ -18,7 +18,6 @@ import {
   type SlotPath,
   slotsOf,
 } from '../../base/document/forms.ts';
-import add from '../../base/blocks/code/add.ts';
 import { holds, sidesOf } from '../../base/blocks/code/conditions.ts';
 import type { FormCloud, Scope } from '../../base/blocks/code/scope.ts';
 import type { Sender } from '../../base/blocks/code/send.ts';
@@ -224,18 +223,5 @@ export async function playForm(
     // A value in place of a missing field may be the unknown one.
     const error = errorOf(form, thrown);
     return { result: UNKNOWN, operations, error: isUnknown(error.message) ? undefined : error };
-  }
-}
-
-/** Until it is edited, it runs its own code, which takes more for a number than the form does. */
-export function playReleasedAdd(
-  form: Form,
-  ports: ReadonlyMap<string, unknown>,
-): Pick<PlayedForm, 'result' | 'error'> {
-  const [number, amount] = [ports.get('number'), ports.get('amount')];
-  try {
-    return { result: hasUnknown([number, amount]) ? UNKNOWN : add(number, amount) };
-  } catch (thrown) {
-    return { result: UNKNOWN, error: errorOf(form, thrown) };
   }
 }

@@ -22,7 +22,7 @@ export const FIRST_BODY = { id: 1042, total: 640, email: 'ann@example.com' };
 
 const membersOf = (value: unknown): Members => (isRecord(value) ? value : {});
 
-/** Lenient, since an earlier release kept only the body, and a run's request has more. */
+/** Lenient, since a stored example may have only a body, and a run's request has more. */
 export function requestIn(text: string | undefined): ExampleRequest {
   const parsed = parseJsonText(text ?? '');
   const { method, path, params, query, headers, body } = membersOf(parsed.ok && parsed.value);

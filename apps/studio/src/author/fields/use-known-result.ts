@@ -13,7 +13,6 @@ import { exampleOf } from './example-request.ts';
 import { type KnownSubject, namedFieldsOf } from './fields.ts';
 import { triedKey, triedStoreOf } from './tried-store.ts';
 import { usePastOutcomes } from './use-past-outcomes.ts';
-import { blockOf } from '../../base/document/block-functions.ts';
 
 interface KnownResult {
   readonly result: unknown;
@@ -29,31 +28,16 @@ function useResultText(): (run: RunState, node: NodeId) => string | undefined {
   const dag = useOpenDocument(({ name }) => name);
   const form = useStore(runFormStore, (forms) => forms.get(dag));
   const allTried = useStore(triedStoreOf(useBackend()));
-  /** The block *Put a key* passes its value on, so its fields are known before it has run. */
-  function passedOn(run: RunState, id: NodeId, depth: number): string | undefined {
-    const document = getDocument();
-    const [line, other] = document.edges.filter(
-      ({ to, parameter }) => to === id && parameter === 'value',
-    );
-    const node = nodeIn(document, id);
-    const isPut = node !== undefined && blockOf(node) === 'put' && node.each === undefined;
-    const isWhole = line !== undefined && (other ?? line.when ?? line.value) === undefined;
-    return isPut && isWhole && depth < document.nodes.length
-      ? textOf(run, line.from, depth + 1)
-      : undefined;
-  }
-  function textOf(run: RunState, node: NodeId, depth = 0): string | undefined {
+  return (run, node) => {
     const tried = allTried.get(triedKey(dag, node));
     const isTriedLast = tried !== undefined && run.invocation === tried.beside;
     return (
       form?.mocks.get(mockId(node)) ??
       exampleOf(nodeIn(getDocument(), node), form?.texts) ??
       (isTriedLast ? undefined : runOfNode(run, node)?.result) ??
-      tried?.result ??
-      passedOn(run, node, depth)
+      tried?.result
     );
-  }
-  return textOf;
+  };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The reasons why blocks cannot move into a sub-DAG. Pure. */
 import type { DagNode, NodeId } from '@stormglass/core';
-import { blockOf } from '../../base/document/block-functions.ts';
+import { isStartNode } from '../../base/document/block-functions.ts';
 import { isFieldChip, originOf } from '../../base/document/form-values.ts';
 import { chipsInForm, storedFormOf } from '../../base/document/forms.ts';
 
@@ -19,7 +19,7 @@ export function blockRefusal(
     );
     const source = nodes.find(({ id }) => named.includes(id) && ids.has(id) !== ids.has(node.id));
     if (source === undefined) continue;
-    const isStart = blockOf(source) === 'receive' || storedFormOf(source)?.block === 'parts';
+    const isStart = isStartNode(source) || storedFormOf(source)?.block === 'parts';
     return isStart
       ? `${node.id} uses a field of the request, which is not available in a sub-DAG. Leave ` +
           `${node.id} out.`

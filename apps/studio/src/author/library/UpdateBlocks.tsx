@@ -1,20 +1,18 @@
-/** Offers today's code, and `respondWith`, to a DAG whose blocks an earlier release has drawn. */
+/** Offers today's code, and `respondWith`, to a DAG whose blocks have older code. */
 import { CircleArrowUp } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { isBlockNode, stemOf } from '../../base/document/block-functions.ts';
+import { isBlockNode, START_FUNCTION, stemOf } from '../../base/document/block-functions.ts';
 import { performGesture, useDocument } from '../../base/document/document-store.ts';
 import { loadSource, useFunctions } from '../../base/document/function-store.ts';
-import { nodeIn } from '../../base/document/outputs.ts';
 import { namesText } from '../../base/text/phrases.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { repointCommands } from '../drawing/code-updates.ts';
-import type { Sketch } from '../drawing/sketch.ts';
 import { markListsCommands } from '../example/list-fields.ts';
 import { getPreview } from '../example/example-store.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
-import { type BlockUpdate, blockUpdateOf, differenceLinesOf } from '../drawing/block-updates.ts';
+import { type BlockUpdate, blockUpdateOf, updateLinesOf } from '../drawing/block-updates.ts';
 import styles from './UpdateBlocks.module.css';
 
 async function update(
@@ -27,7 +25,8 @@ async function update(
   ]);
   const successors = new Map<string | undefined, string>();
   for (const [name, code] of functions) {
-    const found = await functionWith(backend, stemOf(name), sourceOfCode(code));
+    const stem = code === 'checked-receive' ? START_FUNCTION : stemOf(name);
+    const found = await functionWith(backend, stem, sourceOfCode(code));
     if (typeof found === 'string') return found;
     successors.set(name, found.function);
   }
@@ -40,11 +39,6 @@ async function update(
     ...repointCommands(sketch.after(marks), (node) => successors.get(node.function)),
   );
   return undefined;
-}
-
-function updateLinesOf(sketch: Sketch): string[] {
-  const { document } = sketch.after(markListsCommands(sketch, getPreview()));
-  return differenceLinesOf(sketch.program, ({ id }) => nodeIn(document, id));
 }
 
 export function UpdateBlocks() {
@@ -75,10 +69,7 @@ export function UpdateBlocks() {
           perform={() => update(backend, shown)}
           onClose={() => setShown(undefined)}
         >
-          <p>
-            These blocks come from an earlier release. They run as before until you publish the
-            update.
-          </p>
+          <p>The DAG runs as before until you publish the update.</p>
           <ul className={styles['fixes']}>
             {shown.respondWith !== undefined && (
               <li>
@@ -87,7 +78,7 @@ export function UpdateBlocks() {
                   `An endpoint responds with the result of ${namesText(shown.respondWith)}.`}
               </li>
             )}
-            {updateLinesOf(getSketch(backend)).map((line) => (
+            {updateLinesOf(getSketch(backend).program, () => true).map((line) => (
               <li key={line}>{line}</li>
             ))}
           </ul>

@@ -9,8 +9,7 @@ import { expect, test } from 'vitest';
 import { BLOCK_CODES, blockOfSource, fingerprintOf } from '../../base/document/block-versions.ts';
 import { sourceOfCode } from './block-sources.ts';
 import { buildBlock } from './testkit/build-block.ts';
-import drawn from './testkit/recorded-dags.json' with { type: 'json' };
-import released from './testkit/recorded-blocks.json' with { type: 'json' };
+import { OLDER_SOURCES } from './testkit/recorded-blocks.ts';
 
 function portsOf(source: string) {
   const defined = defineFunction({ name: 'block', version: 1, language: 'javascript', source });
@@ -42,16 +41,11 @@ test.each(BLOCK_CODES)('the editor finds no error in the code of %s', (code) => 
   expect(checkFunction({ source: sourceOfCode(code), language: 'javascript' })).toEqual([]);
 });
 
-test.each(released)('$code of $release has a successor with the same ports', ({ code, lines }) => {
-  const source = lines.join('\n');
-  const known = blockOfSource(source);
-  expect(known?.code, fingerprintOf(source)).toBe(code);
-  expect(portsOf(sourceOfCode(known?.code ?? 'get'))).toEqual(portsOf(source));
-});
-
-test('the code of every block in the drawings of 1.3.0 is recorded', () => {
-  const recorded = released.map(({ lines }) => fingerprintOf(lines.join('\n')));
-  expect(Object.entries(drawn.fingerprints).filter(([, each]) => !recorded.includes(each))).toEqual(
-    [],
-  );
-});
+test.each([...OLDER_SOURCES].filter(([code]) => /^(?:form|checked)-/u.test(code)))(
+  'the older code of %s is known, and its successor has the same ports',
+  (code, source) => {
+    const known = blockOfSource(source);
+    expect(known).toEqual({ code, isCurrent: false });
+    expect(portsOf(sourceOfCode(known.code))).toEqual(portsOf(source));
+  },
+);

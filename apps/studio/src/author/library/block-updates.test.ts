@@ -11,53 +11,52 @@ import { parseStored, printStored } from '../../base/document/stored-document.ts
 import { currentDocument, perform, startHistory, undo } from '../../base/document/undo-history.ts';
 import { sourceOfCode } from './block-sources.ts';
 import { blockUpdateOf } from '../drawing/block-updates.ts';
-import released from './testkit/recorded-blocks.json' with { type: 'json' };
+import { OLDER_SOURCES } from './testkit/recorded-blocks.ts';
 
-const releasedSource = (code: string) =>
-  released.find((one) => one.code === code)?.lines.join('\n');
+const calling = (name: string) => ({
+  function: name,
+  ...(name === 'blockPut' && { arguments: { form: { block: 'put', key: 'k', value: 1 } } }),
+});
 
 const chain = (...functions: string[]): DagDocument =>
   fromDagBody({
-    nodes: functions.map((name): DagNode => ({ id: name, function: name })),
+    nodes: functions.map((name): DagNode => ({ id: name, ...calling(name) })),
     edges: functions.slice(1).map((to, at) => ({ from: functions[at] ?? '', to })),
   });
 
-test.each(['request', 'plain-request'])(
-  'a released %s gets its successor, and passes data on',
-  (code) => {
-    const sources = new Map([
-      ['putKey', releasedSource('put')],
-      ['httpRequest', releasedSource(code)],
-    ]);
-    expect(blockUpdateOf(chain('putKey', 'httpRequest'), (name) => sources.get(name))).toEqual({
-      functions: new Map([['httpRequest', code]]),
-      respondWith: [],
-    });
-  },
-);
+const offerFor = (sources: Record<string, string>, settings = {}) =>
+  blockUpdateOf({ ...chain(...Object.keys(sources)), ...settings }, (name) => sources[name]);
+
+test('blocks with older code get their successors, and pass data on', () => {
+  const [requestFields, blockPut] = [OLDER_SOURCES.get('receive'), OLDER_SOURCES.get('form-put')];
+  expect(offerFor({ requestFields, blockPut })).toEqual({
+    functions: new Map([
+      ['requestFields', 'checked-receive'],
+      ['blockPut', 'form-put'],
+    ]),
+    respondWith: [],
+  });
+});
 
 test('a block whose code a user has changed stays, and may respond', () => {
-  const sources = new Map([
-    ['addToNumber', releasedSource('add')],
-    ['httpRequest', `${releasedSource('request')}// Mine.`],
-  ]);
-  expect(blockUpdateOf(chain('addToNumber', 'httpRequest'), (name) => sources.get(name))).toEqual({
-    functions: new Map([['addToNumber', 'add']]),
-    respondWith: ['httpRequest'],
+  const [blockMake, blockPut] = [OLDER_SOURCES.get('form-make'), OLDER_SOURCES.get('form-put')];
+  expect(offerFor({ blockMake, blockPut: `${blockPut}// Mine.` })).toEqual({
+    functions: new Map([['blockMake', 'form-make']]),
+    respondWith: ['blockPut'],
   });
 });
 
 test('today’s blocks and DAGs of functions get no offer', () => {
+  expect(offerFor({ blockPut: sourceOfCode('form-put') }, { respondWith: [] })).toBeUndefined();
   expect(
-    blockUpdateOf({ ...chain('httpRequest'), respondWith: [] }, () => sourceOfCode('request')),
+    offerFor({ a: 'export default () => 1', getKey: OLDER_SOURCES.get('get') }),
   ).toBeUndefined();
-  expect(blockUpdateOf(chain('a', 'b'), () => 'export default () => 1')).toBeUndefined();
 });
 
 const add = (name: string): Command => ({
   type: 'add-node',
   id: name,
-  function: name,
+  ...calling(name),
   place: { x: 0, y: 0 },
 });
 const line = (from: string, to: string): Command => ({ type: 'connect', edge: { from, to } });
@@ -70,16 +69,16 @@ const played = (base: DagDocument, ...commands: Command[]) =>
 
 test.each<[string, DagDocument, Command[], string[] | undefined]>([
   ['functions alone need none', EMPTY_DOCUMENT, [add('a'), add('b')], undefined],
-  ['the first block brings it', EMPTY_DOCUMENT, [add('putKey')], []],
-  ['a last function is listed', chain('a'), [add('putKey'), add('b')], ['a', 'b']],
-  ['a function before a block is not', chain('a'), [add('putKey'), line('a', 'putKey')], []],
+  ['the first block brings it', EMPTY_DOCUMENT, [add('blockPut')], []],
+  ['a last function is listed', chain('a'), [add('blockPut'), add('b')], ['a', 'b']],
+  ['a function before a block is not', chain('a'), [add('blockPut'), line('a', 'blockPut')], []],
   [
     'a name is followed',
     chain('a'),
-    [add('putKey'), { type: 'rename-node', from: 'a', to: 'b' }],
+    [add('blockPut'), { type: 'rename-node', from: 'a', to: 'b' }],
     ['b'],
   ],
-  ['a released DAG of blocks stays without', chain('putKey'), [add('a')], undefined],
+  ['a stored DAG of blocks stays without', chain('blockPut'), [add('a')], undefined],
   ['its author’s choice stays', { ...chain('a'), respondWith: [] }, [add('b')], []],
   [
     'a deleted node leaves',
@@ -95,5 +94,5 @@ test.each<[string, DagDocument, Command[], string[] | undefined]>([
 });
 
 test('respondWith is undone with its gesture', () => {
-  expect(currentDocument(undo(played(chain('a'), add('putKey')))).respondWith).toBeUndefined();
+  expect(currentDocument(undo(played(chain('a'), add('blockPut')))).respondWith).toBeUndefined();
 });

@@ -4,8 +4,6 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
 import { useDocument } from '../../base/document/document-store.ts';
 import { nodeIn } from '../../base/document/outputs.ts';
-import { openWorkbench } from '../../base/document/workbench-store.ts';
-import { Button } from '../../base/ui/Button.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { loadCodeEditor } from '../editor/load-code-editor.ts';
 import { Hint } from '../panel-parts/parts.tsx';
@@ -16,7 +14,6 @@ const CodeEditor = lazy(loadCodeEditor);
 export function BlockSource({ card }: { readonly card: Card }) {
   const name = nodeIn(useDocument(), card.entry)?.function;
   const source = useBlockSources().find((candidate) => candidate.name === name)?.source;
-  const hasPorts = card.form === undefined || card.isReleased;
   return (
     <>
       <div className={styles['code']}>
@@ -34,17 +31,9 @@ export function BlockSource({ card }: { readonly card: Card }) {
       </div>
       <div className={styles['codeNote']}>
         <Hint>
-          Every block of this kind runs the function <code>{name}</code>.{' '}
-          {hasPorts ? (
-            <Button variant="link" onPress={() => openWorkbench('focus')}>
-              Change it in the workbench
-            </Button>
-          ) : (
-            <>
-              <code>form</code> is what you have filled in, and <code>from1</code>,{' '}
-              <code>from2</code> and so on are the results whose fields it uses.
-            </>
-          )}
+          Every block of this kind runs the function <code>{name}</code>. <code>form</code> is what
+          you have filled in, and <code>from1</code>, <code>from2</code> and so on are the results
+          whose fields it uses.
         </Hint>
       </div>
     </>

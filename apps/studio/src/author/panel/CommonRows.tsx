@@ -280,7 +280,7 @@ export function MoreRow({ summary, children, ...props }: MoreRowProps) {
   ].filter((one) => one !== false);
   // A request cannot use its last answer, so each round would read the same page.
   const hasRounds = kind !== 'each' && (kind !== 'request' || node.repeat !== undefined);
-  // A block has its own outcomes, unless an earlier release has given it conditions.
+  // A block has its own outcomes, unless its stored edges have other conditions.
   const hasOutcomes =
     isWait ||
     (form !== undefined && definitionOf(form).outcomes?.(form, card.node, []) === undefined);

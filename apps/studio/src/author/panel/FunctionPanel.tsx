@@ -1,4 +1,4 @@
-/** The body of the panel of a card with ports: a function, a sub-DAG, or a block of an earlier release. */
+/** The body of the panel of a card with ports: a function or a sub-DAG. */
 import type { Card } from '../../base/blocks/drawing.ts';
 import { lookOf } from '../../base/blocks/sentence.ts';
 import { useSketch } from '../drawing/use-drawing.ts';

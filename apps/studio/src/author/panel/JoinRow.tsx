@@ -13,7 +13,7 @@ export function JoinRow({ card }: { readonly card: Card }) {
   const sketch = useSketch();
   const box = useRef<HTMLDivElement>(null);
   useAskedRow('join', () => focusIn(box));
-  // In a DAG of an earlier release nothing is amber, and it runs as with `or`.
+  // In a DAG without forms nothing is amber, and it runs as with `or`.
   const isOpen = useFaults().some((fault) => fault.card === card.id && fault.kind === 'join');
   const join = joinOf(sketch, card);
   if (join === undefined) return null;

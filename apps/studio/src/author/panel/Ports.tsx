@@ -15,7 +15,6 @@ import {
   shapeOf,
 } from '../../base/document/form-values.ts';
 import { isRecord } from '../../base/document/stored-document.ts';
-import { templatesOf, templateText } from '../../base/document/templates.ts';
 import { readTyped, typedText } from '../../base/run/form/invocation-form.ts';
 import { shortExpression } from '../../base/text/conditions.ts';
 import { IconButton } from '../../base/ui/Button.tsx';
@@ -156,7 +155,6 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
   const { id, node } = card;
   const brought = portFieldsOf(sketch, card, port);
   const [only] = brought;
-  const template = templatesOf(node).get(port);
   // The keystrokes of one visit are one edit, with the field that ends a search. So its text is not kept.
   const visit = useRef({ key: '', isSearching: false });
   function change(value: FormValue, isTyped: boolean): string | undefined {
@@ -175,18 +173,14 @@ export function PortSlot({ card, port, label = `Port ${port}`, placeholder }: Po
     );
   }
   // Lines with conditions or expressions say more than a chip can.
-  if (template !== undefined || brought.length > 1 || (only && only.chip === undefined)) {
+  if (brought.length > 1 || (only && only.chip === undefined)) {
     const sources = brought.map(({ edge: { from, value } }) =>
       value === undefined ? from : `${shortExpression(value)} of ${from}`,
     );
     return (
       <div className={styles['shown']}>
-        {template === undefined ? (
-          <span>{sources.join(', or ')}</span>
-        ) : (
-          <code>{templateText(template)}</code>
-        )}
-        {given !== undefined && template === undefined && <code>{shortText(given)}</code>}
+        <span>{sources.join(', or ')}</span>
+        {given !== undefined && <code>{shortText(given)}</code>}
       </div>
     );
   }

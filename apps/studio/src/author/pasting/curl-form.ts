@@ -6,7 +6,7 @@ import {
   textValue,
 } from '../../base/document/form-values.ts';
 import type { FormOf } from '../../base/document/forms.ts';
-import type { Template } from '../../base/document/templates.ts';
+import type { Template } from '../library/curl/template.ts';
 import type { CurlRequest } from '../library/curl/read-curl.ts';
 
 function valueOf(template: Template): FormValue {

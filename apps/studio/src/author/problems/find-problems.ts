@@ -3,7 +3,7 @@ import { type Intent, intentName } from '@stormglass/core';
 import { shallow } from 'zustand/shallow';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
 import type { DagDocument } from '../../base/document/document.ts';
-import { changedCodeWarnings } from '../drawing/code-updates.ts';
+import { otherCodeWarnings } from '../drawing/code-updates.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import type { CardFinding } from '../drawing/finding.ts';
 import type { Sketch } from '../drawing/sketch.ts';
@@ -28,7 +28,7 @@ const CHECKS: readonly ((sketch: Sketch) => readonly CardFinding[])[] = [
   lostUpdateWarnings,
   racingDeleteWarnings,
   estimateWarnings,
-  changedCodeWarnings,
+  otherCodeWarnings,
   boxWarnings,
 ];
 
@@ -85,7 +85,7 @@ export function findProblems(
   const key = [sketch, published, ...Object.values(context)];
   if (last !== undefined && shallow(last.key, key)) return last.problems;
   const problems = [
-    ...faultsOf(sketch, published),
+    ...faultsOf(sketch),
     ...pathWarnings(sketch, context),
     ...cardWarnings(sketch, context),
   ];

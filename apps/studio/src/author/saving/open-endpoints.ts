@@ -1,7 +1,7 @@
 /** The endpoints whose callers could replace a block's form, and so its URL, key or secrets. Pure. */
 import type { TriggerBody, TriggerDetail } from '@stormglass/contract';
 import { type DagName, type DagOf, settingOf } from '@stormglass/core';
-import { blockOf } from '../../base/document/block-functions.ts';
+import { fillsTemplates, isStartNode } from '../../base/document/block-functions.ts';
 import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import type { SetTrigger } from '../../base/document/commands/set-trigger.ts';
 import type { DagDocument } from '../../base/document/document.ts';
@@ -38,7 +38,11 @@ export function openEndpointsOf(
   const others = openPortsOf(document, (name) => callees?.get(name), dagOf)
     .filter(
       ({ node, hasValue }) =>
-        hasValue && !nodes.some((candidate) => candidate.id === node && blockOf(candidate)),
+        hasValue &&
+        !nodes.some(
+          (candidate) =>
+            candidate.id === node && (isStartNode(candidate) || fillsTemplates(candidate)),
+        ),
     )
     .map(({ node, name }) => `${node}.${name}`);
   const endpoints: { name: string; dag: DagName; body: TriggerBody; etag: string | undefined }[] = [

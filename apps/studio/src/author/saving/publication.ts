@@ -8,8 +8,7 @@ import {
   withSubDags,
 } from '@stormglass/core';
 import type { TriggerChange } from '../../base/document/document.ts';
-import { templatesOf } from '../../base/document/templates.ts';
-import { blockOf } from '../../base/document/block-functions.ts';
+import { fillsTemplates } from '../../base/document/block-functions.ts';
 import type { FixedKey } from '../../base/document/fixed-key.ts';
 import type { BlockChange } from '../../base/diff/block-changes.ts';
 import type { Resumer } from '../problems/unfit-resumes.ts';
@@ -106,12 +105,12 @@ export function reachOf(
   };
 }
 
-/** A caller who can fill a block's `templates` can name any secret, so these are worth a warning. */
+/** A caller who can fill a function's `templates` can name any secret, so these are worth a warning. */
 export function exposingEndpointsOf(
   nodes: readonly DagNode[],
   { changes, triggers }: Pick<Publication, 'changes' | 'triggers'>,
 ): string[] {
-  if (nodes.every((node) => blockOf(node) !== 'request' && templatesOf(node).size === 0)) return [];
+  if (!nodes.some(fillsTemplates)) return [];
   const changed = changes.flatMap(({ name, body }) => (body ? { ...body, name } : []));
   return [...changed, ...triggers]
     .filter(({ dag, http }) => dag !== undefined && http !== undefined)

@@ -36,7 +36,7 @@ import { fetchDag } from '../../base/document/open-document.ts';
 import { moveDocument } from '../../base/document/rename-document.ts';
 import { compareWithServer } from '../../base/document/save-document.ts';
 import { catchUp, followInAddress } from './catch-up.ts';
-import { differenceLinesOf } from '../drawing/block-updates.ts';
+import { updateLinesOf } from '../drawing/block-updates.ts';
 import { resumersOf, resumesAmong } from '../problems/unfit-resumes.ts';
 import { changeLinesOf } from './change-lines.ts';
 import { hasEditorDraft } from './editor-draft.ts';
@@ -216,8 +216,8 @@ async function confirmAndSend(
     lines: [
       ...changeLinesOf(before, after),
       ...(before
-        ? differenceLinesOf({ ...before, functions }, (node) =>
-            after.nodes.find(({ id, function: name }) => id === node.id && name !== node.function),
+        ? updateLinesOf({ ...before, functions }, (node) =>
+            after.nodes.some(({ id, function: name }) => id === node.id && name !== node.function),
           )
         : []),
     ],

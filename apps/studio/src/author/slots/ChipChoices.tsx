@@ -64,11 +64,7 @@ function FieldChoices({ card, chip, holders, isUrl, onChange, slotFor }: Choosin
           value={ifMissingOf(chip, isUndecided)}
           onChange={(way) => onChange(ways[way], false)}
         />
-        {onlyIf !== undefined && (
-          <Hint>
-            As in the release that created this block, this applies only if the field is {onlyIf}.
-          </Hint>
-        )}
+        {onlyIf !== undefined && <Hint>This applies only if the field is {onlyIf}.</Hint>}
         {leaveOut === true && <Hint>Its row is left out. In a condition it equals nothing.</Hint>}
         {standIn !== undefined && (
           <div className={styles['standIn']}>

@@ -3,7 +3,6 @@ import type { LucideIcon } from 'lucide-react';
 import { createStore, useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
-import { documentStore } from '../../base/document/document-store.ts';
 import { type Chip, isFieldChip, originOf } from '../../base/document/form-values.ts';
 import { faultsOf } from '../drawing/faults.ts';
 import { PARTS } from '../drawing/form-edits.ts';
@@ -53,9 +52,7 @@ function fieldsOf(
   zone: string | undefined,
 ): CardFields {
   const groups = fieldGroupsOf(sketch, preview, id, zone);
-  const faults = faultsOf(sketch, documentStore.getState().saved?.document).filter(
-    (fault) => fault.card === id,
-  );
+  const faults = faultsOf(sketch).filter((fault) => fault.card === id);
   const faultOf = (chip: Chip): string | undefined =>
     faults
       .find((fault) => isSame(fault.chip, chip))

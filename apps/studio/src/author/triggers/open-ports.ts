@@ -10,9 +10,8 @@ import {
 } from '@stormglass/core';
 import { quoted } from '../../base/run/form/curl-line.ts';
 import { typedText } from '../../base/run/form/invocation-form.ts';
-import { FORM_PORT } from '../../base/document/forms.ts';
+import { FORM_PORT, offeredPorts } from '../../base/document/forms.ts';
 import { checksRequest } from '../../base/document/request-needs.ts';
-import { offeredPorts } from '../../base/document/templates.ts';
 
 export interface Graph {
   readonly nodes: readonly DagNode[];
@@ -45,7 +44,7 @@ export type PortSource =
 type Signature = Pick<FunctionSummary, 'parameters' | 'optional'> &
   Partial<Pick<FunctionSummary, 'runsAs'>>;
 
-/** A handler that an earlier release has saved shows only by its one parameter `event`, with a default. */
+/** A handler that was saved without `runsAs` shows only by its one parameter `event`, with a default. */
 const takesEvent = (summary: Signature | undefined): boolean =>
   summary?.runsAs === undefined
     ? summary?.parameters.join() === 'event' && summary.optional.join() === 'event'

@@ -48,7 +48,7 @@ test.each<[string, Partial<InvocationStatus>, StatusEvidence, number | undefined
   ['a queued request', { ...failed('function-failed'), wasAwaited: false }, {}, 202],
   ['a skipped wait', { results: { yes: { statusCode: 201 } }, queuedMs: 4 }, {}, 201],
   [
-    'a queued run that an earlier release recorded',
+    'a queued run whose record lacks the status',
     { wasAwaited: undefined, queuedMs: 4 },
     {},
     undefined,

@@ -19,7 +19,8 @@ import type { NodeOfRun } from './load-run.ts';
 import type { Place } from './place.ts';
 import { Truncated } from './Truncated.tsx';
 import { type InputsState, TYPED } from './use-inputs.ts';
-import { offeredPorts, templatesOf, templateText } from '../../base/document/templates.ts';
+import { offeredPorts } from '../../base/document/forms.ts';
+import { typedText } from '../../base/run/form/invocation-form.ts';
 import styles from './Workbench.module.css';
 
 const DESCRIPTION_LENGTH_MAX = 90;
@@ -86,7 +87,6 @@ export function InputsPane({ name, place, ports: declared, state, errors }: Inpu
     ...[...(isUnlisted ? [run.record] : []), ...runs].map((one) => choiceOf(one, now, !place)),
   ];
   const defaults = new Map(Object.entries(place?.node.arguments ?? {}));
-  const templates = templatesOf(place?.node ?? {});
   const absence = run && ports.length > 0 ? absenceText(run) : undefined;
   const texts = new Map(ports.map((port) => [port.name, inputs.texts.get(port.name) ?? '']));
   const isWhole = [...texts].every(([id, text]) => !inputs.truncated.has(id) && !inputError(text));
@@ -113,8 +113,7 @@ export function InputsPane({ name, place, ports: declared, state, errors }: Inpu
       {ports.map(({ name: parameter, required }) => {
         const beginning = inputs.truncated.get(parameter);
         const warning = maskWarning(texts.get(parameter) ?? '');
-        const template = templates.get(parameter) ?? { value: defaults.get(parameter) };
-        const fixed = defaults.has(parameter) ? templateText(template) : undefined;
+        const fixed = defaults.has(parameter) ? typedText(defaults.get(parameter)) : undefined;
         return (
           <InputField
             key={parameter}

@@ -89,7 +89,7 @@ export function shownStatus({ summary, outcome, trace }: Known): RunStatus | und
 }
 
 /**
- * Prefers the outcome's duration: in runs stored by earlier releases, the event's duration differs from it.
+ * Prefers the outcome's duration: in a stored run, the event's duration may differ from it.
  * Waits are left out.
  */
 export const shownDurationUs = ({ summary, outcome }: Omit<Known, 'trace'>): number | undefined =>

@@ -2,8 +2,7 @@
 import { KeyRound, Lock } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { type Chip, chipId } from '../document/form-values.ts';
-import { filledText, type Part, partsText } from './parts.ts';
-import type { Row } from './ports.ts';
+import { filledText, type Part, partsText, type Row } from './parts.ts';
 import type { Look } from './looks.ts';
 import styles from './Sentence.module.css';
 

@@ -1,7 +1,7 @@
 /** Finds the row of a block's form at which it has failed. Pure. */
 import { type InvocationStatus, thrownError } from '@stormglass/contract';
 import { LOOKS } from './looks.ts';
-import type { Row } from './ports.ts';
+import type { Row } from './parts.ts';
 import type { BlockSentence } from './sentence.ts';
 
 /** The `code` with which a block refuses a field. The error's cause has the field's name. */
@@ -23,8 +23,8 @@ interface Fault {
 }
 
 /**
- * The field that the block has refused, or else the first that the run lacked: the blocks of 1.2.0 name
- * none. `undefined` if no field is at fault.
+ * The field that the block has refused, or else the first that the run lacked.
+ * `undefined` if no field is at fault.
  */
 export function faultOf({ rows }: BlockSentence, thrown: Thrown | undefined): Fault | undefined {
   const name = thrown?.code === BAD_FIELD ? thrown.cause?.message : undefined;

@@ -3,12 +3,11 @@
  * fields of chips are no lines, and the three nodes of a *For each* are one card. Pure.
  */
 import type { DagEdge, DagNode, NodeId, SignatureOf } from '@stormglass/core';
-import { blockOf, type CodeBlockId } from '../document/block-functions.ts';
+import { isStartNode } from '../document/block-functions.ts';
 import { isFieldEdge, Precedence } from '../document/field-edges.ts';
 import { isChip, isFieldChip, originOf, type FormValue } from '../document/form-values.ts';
 import { type Form, type FormBlock, type RowForm, storedFormOf } from '../document/forms.ts';
 import { type Output, outputId, outputOfEdge } from '../document/outputs.ts';
-import { formOfReleased } from '../document/released-forms.ts';
 import { hiddenEdgesOf } from './hidden-edges.ts';
 import { type Outcome, outcomesOf } from './outcomes.ts';
 import { hasOwnCode, type Program } from './program.ts';
@@ -17,7 +16,7 @@ import { definitionOf } from './kinds/table.ts';
 /** The id of the start's card. No node can have it. */
 export const START = '@start';
 
-export type CardKind = FormBlock | Exclude<CodeBlockId, 'receive'> | 'wait' | 'function' | 'dag';
+export type CardKind = FormBlock | 'wait' | 'function' | 'dag';
 
 export interface Card {
   /** The name of the card, of its fields' source, and of the node that its lines leave. */
@@ -29,13 +28,8 @@ export interface Card {
   readonly entry: NodeId;
   /** All of its stored nodes. None for a block in a box. */
   readonly nodes: readonly NodeId[];
-  /**
-   * Absent if it has ports instead: a function, a sub-DAG, a wait, or a released block that no form can
-   * say.
-   */
+  /** Absent if it has ports instead: a function, a sub-DAG or a wait. */
   readonly form: Form | undefined;
-  /** Its form is a reading of a block of an earlier release. The first edit moves it to today's function. */
-  readonly isReleased: boolean;
   /** The blocks of a *For each*, or the one function or sub-DAG that it holds. */
   readonly row: readonly Card[];
   /** The *For each* that holds it. */
@@ -46,9 +40,9 @@ export interface Card {
   readonly isReached: boolean;
 }
 
-/** False for a card whose result says nothing new. A released *Put* may have no form. */
-export function hasFields({ form, kind, box }: Card): boolean {
-  if (form === undefined) return kind !== 'put';
+/** False for a card whose result says nothing new. */
+export function hasFields({ form, box }: Card): boolean {
+  if (form === undefined) return true;
   const effects = definitionOf(form).effects(form);
   // What an item sees of a merged key depends on the items beside it.
   return effects.hasFields && (box === undefined || effects.merges === undefined);
@@ -101,21 +95,18 @@ const nodeOfChip = (value: FormValue): NodeId | undefined =>
 
 type Bare = Omit<Card, 'outcomes' | 'isReached'>;
 
-function plainCard(node: DagNode, drawn: Drawn): Bare {
+function plainCard(node: DagNode): Bare {
   const { id } = node;
-  const card = { id, node, entry: id, nodes: [id], row: [], box: undefined, isReleased: false };
+  const card = { id, node, entry: id, nodes: [id], row: [], box: undefined };
   if (node.function === undefined)
     return { ...card, kind: node.dag === undefined ? 'wait' : 'dag', form: undefined };
-  const [stored, block] = [storedFormOf(node), blockOf(node)];
+  const stored = storedFormOf(node);
   if (stored !== undefined && stored.block !== 'each') {
     const { from: _from, ofCaller: _ofCaller, catchesFields: _catches, ...form } = stored;
     if (form.block !== 'row' && form.block !== 'count' && form.block !== 'parts')
       return { ...card, kind: form.block, form };
   }
-  if (block === undefined || block === 'receive' || hasOwnCode(node, drawn))
-    return { ...card, kind: 'function', form: undefined };
-  const form = formOfReleased(node, block, drawn);
-  return { ...card, kind: block, form, isReleased: form !== undefined };
+  return { ...card, kind: 'function', form: undefined };
 }
 
 /** `undefined` unless the node counts for a whole *For each*. */
@@ -127,7 +118,7 @@ function boxOf(count: DagNode, drawn: Drawn): Bare | undefined {
   );
   const [filter, played] = [storedFormOf(list), storedFormOf(node)];
   if (list === undefined || node === undefined || filter?.block !== 'each') return undefined;
-  const inner = { node, entry: node.id, nodes: [], row: [], box: count.id, isReleased: false };
+  const inner = { node, entry: node.id, nodes: [], row: [], box: count.id };
   const cardOf = ({ id, firstId: _firstId, ...rowForm }: RowForm): Bare => ({
     ...inner,
     id,
@@ -137,10 +128,10 @@ function boxOf(count: DagNode, drawn: Drawn): Bare | undefined {
   const row =
     played?.block === 'row'
       ? played.row.map(cardOf)
-      : [{ ...plainCard(node, drawn), nodes: [], box: count.id }];
+      : [{ ...plainCard(node), nodes: [], box: count.id }];
   const { from: _from, ofCaller: _ofCaller, mayFail: _mayFail, ...shown } = filter;
   return {
-    ...{ id: count.id, kind: 'each', node, entry: list.id, box: undefined, isReleased: false },
+    ...{ id: count.id, kind: 'each', node, entry: list.id, box: undefined },
     nodes: [list.id, node.id, count.id],
     form: shown,
     row: row.map((one) => ({ ...one, outcomes: [], isReached: true })),
@@ -151,7 +142,7 @@ function startOf(drawn: Drawn): Start {
   const fed = new Set(drawn.edges.map(({ to }) => to));
   const first = drawn.nodes.filter(({ id }) => !fed.has(id));
   return {
-    receiver: first.find((node) => blockOf(node) === 'receive' && !hasOwnCode(node, drawn)),
+    receiver: first.find((node) => isStartNode(node) && !hasOwnCode(node, drawn)),
     parts: first.find((node) => storedFormOf(node)?.block === 'parts'),
   };
 }
@@ -205,7 +196,7 @@ export function drawingOf(drawn: Drawn, signatureOf?: SignatureOf): Drawing {
   const bare = new Map(
     drawn.nodes
       .filter(({ id }) => ownerOf.get(id) === id)
-      .map((node) => [node.id, boxes.get(node.id) ?? plainCard(node, drawn)]),
+      .map((node) => [node.id, boxes.get(node.id) ?? plainCard(node)]),
   );
   const hasBlocks =
     start.receiver !== undefined ||

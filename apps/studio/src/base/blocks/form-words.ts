@@ -1,6 +1,6 @@
 /** Reads the form of a block as words and chips. Pure. */
 import { type DagNode, type NodeId, ownMemberOf } from '@stormglass/core';
-import { blockOf } from '../document/block-functions.ts';
+import { isStartNode } from '../document/block-functions.ts';
 import {
   type Chip,
   chipsOf,
@@ -22,9 +22,16 @@ import { countText } from '../text/format-amount.ts';
 import { zonePlaceOf } from '../text/time-text.ts';
 import { saying, type Wording } from './wording.ts';
 import { type Look, LOOKS } from './looks.ts';
-import { code, type FieldChip, namesInBraces, type Part, valueText, words } from './parts.ts';
+import {
+  code,
+  type FieldChip,
+  namesInBraces,
+  type Part,
+  valueText,
+  words,
+  type Row,
+} from './parts.ts';
 import { readingLead, readingText } from './reading-text.ts';
-import type { Row } from './ports.ts';
 import { hasOwnCode, type Program } from './program.ts';
 import { BLOCKS, definitionOf, entryOf, isFormBlock } from './kinds/table.ts';
 
@@ -63,8 +70,11 @@ export function lookOfKind(kind: StoredBlock | keyof typeof LOOKS, form?: Stored
 /** The icon and the colour of any node, which the chips of its fields share. */
 export function lookOf(node: DagNode | undefined, program: Pick<Program, 'functions'>): Look {
   if (node?.wait !== undefined) return LOOKS.wait;
-  const kind = node && !hasOwnCode(node, program) && (storedFormOf(node)?.block ?? blockOf(node));
-  if (typeof kind === 'string') return lookOfKind(kind, storedFormOf(node));
+  if (node !== undefined && !hasOwnCode(node, program)) {
+    const form = storedFormOf(node);
+    if (form !== undefined) return lookOfKind(form.block, form);
+    if (isStartNode(node)) return LOOKS.receive;
+  }
   return node?.dag === undefined ? LOOKS.function : LOOKS.dag;
 }
 

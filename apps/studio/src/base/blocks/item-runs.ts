@@ -15,7 +15,7 @@ export interface ItemRun {
   readonly label: string;
   /** `ended` is at an *If* that said No. `open` is still running, or was cancelled. */
   readonly outcome: 'passed' | 'ended' | 'failed' | 'open';
-  /** The block at which it ended or failed, or the box for its filter. The code of 1.3.0 does not tell. */
+  /** The block at which it ended or failed, or the box for its filter. Older code does not tell. */
   readonly at?: NodeId | undefined;
   readonly message?: string | undefined;
 }

@@ -9,7 +9,7 @@ import { countText } from '../text/format-amount.ts';
 export interface FieldChip {
   readonly kind: 'field';
   readonly text: string;
-  /** Absent in a released block. */
+  /** Absent unless it stands in a form. */
   readonly chip?: Chip | undefined;
   /** The name that an error of the block has for it, if that can differ from `text`. */
   readonly ref?: string | undefined;
@@ -30,6 +30,16 @@ export type Part =
       readonly kind: 'verb' | 'words' | 'code' | 'secret' | 'given' | 'empty';
       readonly text: string;
     };
+
+/** One value of a block's form. */
+export interface Row {
+  readonly port: string;
+  readonly label: string;
+  /** The way to it inside the slot's object or list. */
+  readonly path: readonly string[];
+  /** Whole, so two rows with equal parts are equal. */
+  readonly parts: readonly Part[];
+}
 
 export const verb = (text: string): Part => ({ kind: 'verb', text });
 export const words = (text: string) => ({ kind: 'words', text }) as const;

@@ -20,7 +20,7 @@ function blockCodeOf(node: DagNode, { functions }: Pick<Program, 'functions'>) {
   return known.get(found);
 }
 
-/** The name of the node's code, if that is a block's code from an earlier release. */
+/** The name of the node's code, if that is a block's, but not its current code. */
 export function outdatedCodeOf(
   node: DagNode,
   program: Pick<Program, 'functions'>,

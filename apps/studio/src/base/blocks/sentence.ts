@@ -1,11 +1,11 @@
 /**
  * A block as one sentence: its icon, words and chips. The canvas, a run's page, Step, the Lab, diffs, errors
- * and the search all get it from {@link sentenceOf}. `KINDS` has the released blocks, which have ports, and
- * the wait. Pure.
+ * and the search all get it from {@link sentenceOf}. Pure.
  */
-import { calleeOf, type DagNode, type NodeId } from '@stormglass/core';
+import { parseBeginning } from '@stormglass/contract';
+import { calleeOf, type DagNode, orUndefined, ownMemberOf } from '@stormglass/core';
 import { ttlText } from '../text/format-amount.ts';
-import { blockOf, type CodeBlockId, isBlockNode } from '../document/block-functions.ts';
+import { isBlockNode } from '../document/block-functions.ts';
 import { sourceName } from '../document/field-edges.ts';
 import { isFieldChip, originOf } from '../document/form-values.ts';
 import {
@@ -16,18 +16,16 @@ import {
   storedFormOf,
 } from '../document/forms.ts';
 import type { Card } from './drawing.ts';
-import { formWordsOf, type Got, lookOf, lookOfKind } from './form-words.ts';
-import { code, words } from './parts.ts';
-import { gotOf, type Ports, portsOf, type Row } from './ports.ts';
+import { formWordsOf, type Got, lookOfKind } from './form-words.ts';
+import { code, type FieldChip, type Row, words } from './parts.ts';
 import { hasOwnCode, type Program } from './program.ts';
 import { type Look, LOOKS } from './looks.ts';
-import { saying, sayRequest, type Wording } from './wording.ts';
+import { saying, type Wording } from './wording.ts';
 
 export type { Program } from './program.ts';
 export { lookOf } from './form-words.ts';
 
-type PortKind = CodeBlockId | 'wait';
-export type BlockKind = PortKind | StoredBlock;
+export type BlockKind = StoredBlock | 'receive' | 'wait';
 
 export interface BlockSentence extends Wording {
   readonly kind: BlockKind;
@@ -36,22 +34,25 @@ export interface BlockSentence extends Wording {
   readonly rows: readonly Row[];
 }
 
-interface Kind {
-  /** The label of each port, in the order of the form. */
-  readonly labels: Readonly<Record<string, string>>;
-  readonly say: (ports: Ports, node: DagNode) => Wording;
-  /** The name of its whole result. By default that is the node's. */
-  readonly gives?: (ports: Ports) => string | undefined;
+const NOT_KEPT = '"[not kept]"';
+
+/** The part of a recorded JSON text, which may be cut, at a path. */
+function gotOf(json: string | undefined, path: readonly string[]): FieldChip['got'] {
+  if (json === undefined || json === NOT_KEPT) return undefined;
+  const value = path.reduce((holder, name) => ownMemberOf(holder, name), parseBeginning(json));
+  if (value !== undefined) return { value };
+  // A cut text may have lost the field.
+  return orUndefined((): unknown => JSON.parse(json)) === undefined ? undefined : 'missing';
 }
 
-function sayReceive(ports: Ports): Wording {
-  const route = ['method', 'path'].map((name) => ports.valueAt('request', [name]));
+function sayReceive(request = ''): Wording {
+  const route = ['method', 'path'].map((name) => ownMemberOf(parseBeginning(request), name));
   return route.every((one) => typeof one === 'string')
     ? saying('When', [code(route.join(' '))], words(' was called'))
     : saying('When', [words('called')], words(' with a request'));
 }
 
-function sayWait(_ports: Ports, { id, wait = {} }: DagNode): Wording {
+function sayWait({ id, wait = {} }: DagNode): Wording {
   const { timeoutMs, answer } = wait;
   if (timeoutMs === 0) return saying('Commit', [words('and continue')]);
   const time = timeoutMs === undefined ? [] : [words(`up to ${ttlText(timeoutMs)} `)];
@@ -60,53 +61,6 @@ function sayWait(_ports: Ports, { id, wait = {} }: DagNode): Wording {
     brief: saying('Wait', subject).brief,
     parts: saying('Wait', [...time, ...subject]).parts,
   };
-}
-
-const KINDS: Readonly<Record<PortKind, Kind>> = {
-  get: {
-    labels: { key: 'Key' },
-    say: (ports) => saying('Get', ports.text('key')),
-    gives: (ports) => ports.fixedText('key'),
-  },
-  put: {
-    labels: { key: 'Key', value: 'Value' },
-    say: (ports) => saying('Put', ports.text('key'), words(' = '), ...ports.value('value')),
-  },
-  add: {
-    labels: { number: 'Number', amount: 'Amount' },
-    say: (ports) => saying('Add', ports.value('amount'), words(' to '), ...ports.value('number')),
-    gives: () => 'sum',
-  },
-  request: {
-    labels: { method: 'Method', url: 'URL', headers: 'Header', body: 'Body' },
-    say: (ports) =>
-      sayRequest(
-        ports.text('method'),
-        ports.text('url'),
-        ports.fields('url'),
-        ports.fields('body'),
-      ),
-  },
-  receive: { labels: {}, say: sayReceive },
-  wait: { labels: {}, say: sayWait },
-};
-
-/** Among functions, a wait keeps its name as they do. */
-function kindOf(node: DagNode, program: Program): PortKind | undefined {
-  if (node.wait === undefined) return hasOwnCode(node, program) ? undefined : blockOf(node);
-  return program.nodes.some(
-    (candidate) => isBlockNode(candidate) && !hasOwnCode(candidate, program),
-  )
-    ? 'wait'
-    : undefined;
-}
-
-function sourceOf(id: NodeId, program: Program) {
-  const node = program.nodes.find((candidate) => candidate.id === id);
-  const kind = node && kindOf(node, program);
-  const plain = node && portsOf(node, [], () => ({ look: LOOKS.function, name: id }), undefined);
-  const name = kind && plain && KINDS[kind].gives?.(plain);
-  return { look: lookOf(node, program), name: name ?? id };
 }
 
 /** The values of a form's fields, from those of the ports `item` and `from1` to `from8`. */
@@ -155,15 +109,13 @@ export function sentenceOf(
   program: Program,
   values?: Readonly<Record<string, string>>,
 ): BlockSentence | undefined {
-  const form = hasOwnCode(node, program) ? undefined : storedFormOf(node);
-  if (form !== undefined) return sentenceOfForm(form, program, gotIn(form, values));
-  const kind = kindOf(node, program);
-  if (kind === undefined) return undefined;
-  const { labels, say } = KINDS[kind];
-  const lines = program.edges.filter(({ to }) => to === node.id);
-  // The arguments of a node with a list are those of no one item.
-  const given = node.each === undefined ? values : undefined;
-  const ports = portsOf(node, lines, (id) => sourceOf(id, program), given);
-  const rows = Object.entries(labels).flatMap(([port, label]) => ports.rows(port, label));
-  return { kind, look: lookOfKind(kind), rows, ...say(ports, node) };
+  const isBlock = (candidate: DagNode) => isBlockNode(candidate) && !hasOwnCode(candidate, program);
+  // Among functions, a wait keeps its name as they do.
+  if (node.wait !== undefined && program.nodes.some(isBlock))
+    return { kind: 'wait', look: LOOKS.wait, rows: [], ...sayWait(node) };
+  if (!isBlock(node)) return undefined;
+  const form = storedFormOf(node);
+  return form === undefined
+    ? { kind: 'receive', look: LOOKS.receive, rows: [], ...sayReceive(values?.['request']) }
+    : sentenceOfForm(form, program, gotIn(form, values));
 }

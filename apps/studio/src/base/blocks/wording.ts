@@ -1,4 +1,4 @@
-/** The ways to word a sentence that today's blocks and the released ones share. Pure. */
+/** The ways to word a sentence that the blocks share. Pure. */
 import { code, type Part, partsText, verb, words } from './parts.ts';
 
 export interface Wording {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { partsText } from '../blocks/parts.ts';
-import { orderDag } from '../blocks/testkit/order-dag.ts';
+import { blockNode, orderDag } from '../blocks/testkit/order-dag.ts';
 import { blockChangesOf, withoutForms } from './block-changes.ts';
 
 type Dag = ReturnType<typeof orderDag>;
@@ -14,17 +14,17 @@ const describedChanges = (before: Dag, after: Dag) =>
   ]);
 
 test('a changed row has its old and its new value, and a text differs from a number', () => {
-  expect(describedChanges(orderDag({ value: 900 }), orderDag())).toEqual([
+  expect(describedChanges(orderDag(900), orderDag())).toEqual([
     ['post-charge changed', 'Body|amount|900|‹total›'],
   ]);
-  expect(describedChanges(orderDag({ value: 900 }), orderDag({ text: ['900'] }))).toEqual([
+  expect(describedChanges(orderDag(900), orderDag('900'))).toEqual([
     ['post-charge changed', 'Body|amount|900|"900"'],
   ]);
   expect(describedChanges(orderDag(), orderDag())).toEqual([]);
 });
 
 test('a new block lists its rows, and a removed one only its sentence', () => {
-  const get = { id: 'get-a', function: 'getKey', arguments: { key: 'a' } };
+  const get = blockNode('get-a', 'blockGet', { block: 'get', key: 'a' });
   const more = { ...orderDag(), nodes: [...orderDag().nodes, get] };
   expect(describedChanges(orderDag(), more)).toEqual([['get-a added', 'Key||a']]);
   expect(describedChanges(more, orderDag())).toEqual([['get-a removed']]);
@@ -35,8 +35,10 @@ test('the text of a version keeps a form whose change no row tells', () => {
     withoutForms(dag, other, blockChangesOf(other, dag)).nodes.flatMap((node) =>
       node.arguments === undefined ? [] : node.id,
     );
-  expect(formsIn(orderDag(), orderDag({ value: 900 }))).toEqual([]);
-  const rows = ['a', 'b'].map((name) => [name, { value: 1 }]);
-  const [original, reordered] = [rows, rows.toReversed()].map((members) => orderDag({ members }));
-  expect(formsIn(original!, reordered!)).toEqual(['post-charge']);
+  expect(formsIn(orderDag(), orderDag(900))).toEqual([]);
+  const withGet = (settings: object) => ({
+    nodes: [blockNode('get-a', 'blockGet', { block: 'get', key: 'a', ...settings })],
+    edges: [],
+  });
+  expect(formsIn(withGet({ catchesFields: true }), withGet({}))).toEqual(['get-a']);
 });

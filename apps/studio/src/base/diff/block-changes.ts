@@ -1,7 +1,6 @@
 /** The differences between the blocks of two versions of a DAG, row by row. Pure. */
 import { canonicalJson, type DagNode } from '@stormglass/core';
-import { partsText } from '../blocks/parts.ts';
-import type { Row } from '../blocks/ports.ts';
+import { partsText, type Row } from '../blocks/parts.ts';
 import { type BlockSentence, type Program, sentenceOf } from '../blocks/sentence.ts';
 import { checksRequest } from '../document/request-needs.ts';
 

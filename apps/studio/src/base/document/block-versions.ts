@@ -1,4 +1,4 @@
-/** Knows the code of every block that a release has stored, by its fingerprint. Pure. */
+/** Knows the code of every block that the studio has ever stored, by its fingerprint. Pure. */
 import { hashOfText } from '@stormglass/core';
 import current from './current-fingerprints.json' with { type: 'json' };
 import { FORM_FUNCTIONS, isBlock, type StoredBlock } from './forms.ts';
@@ -6,33 +6,17 @@ import { FORM_FUNCTIONS, isBlock, type StoredBlock } from './forms.ts';
 /** The name of the stored code of a block with a form. */
 export const codeOfBlock = (block: StoredBlock) => `form-${block}` as const;
 
-/** The names of all stored code. Each keeps its ports in all releases. */
+/** The names of all stored code. Its form may only gain members. */
 export const BLOCK_CODES = [
-  'get',
-  'get-by-fields',
-  'put',
-  'put-by-fields',
-  'add',
-  'request',
-  'plain-request',
-  'receive',
   'checked-receive',
   ...Object.keys(FORM_FUNCTIONS).filter(isBlock).map(codeOfBlock),
 ] as const;
 
 export type BlockCode = (typeof BLOCK_CODES)[number];
 
-/** The code of the releases, newest first. An entry stays for ever. Unreleased code needs none. */
-const RELEASED: Readonly<Partial<Record<BlockCode, readonly string[]>>> = {
-  get: ['2mdkz4cnv3'],
-  'get-by-fields': ['1wtju69hmi', 'mkphbt4ev'],
-  put: ['2m2x7yey84'],
-  'put-by-fields': ['35qlxb7uw', '2mn6hh84ms'],
-  add: ['2e8rbxm3hx', '2qo421nlt2'],
-  request: ['129d2tq11q', '5y109t5bg', '23azo9wws0'],
-  'plain-request': ['1845x3ofoo', '25ocbyzuxa', '1yneoootr6'],
-  receive: ['24qatpo11t'],
-  'checked-receive': ['1kk1fsak5y', 'ky8tbwugx'],
+/** The code that DAGs may have stored, newest first. An entry stays for ever. */
+const STORED: Readonly<Partial<Record<BlockCode, readonly string[]>>> = {
+  'checked-receive': ['1kk1fsak5y', 'ky8tbwugx', '24qatpo11t'],
   'form-get': ['2q8q4d7lnf', '1a6i1qwnr8'],
   'form-put': ['jsdruzl1b', '2qeo60xff2'],
   'form-merge': ['14izq0q7w8'],
@@ -67,7 +51,7 @@ export function blockOfSource(source: string): KnownBlock | undefined {
   const fingerprint = fingerprintOf(source);
   const code = BLOCK_CODES.find(
     (candidate) =>
-      CURRENT[candidate] === fingerprint || RELEASED[candidate]?.includes(fingerprint) === true,
+      CURRENT[candidate] === fingerprint || STORED[candidate]?.includes(fingerprint) === true,
   );
   return code && { code, isCurrent: CURRENT[code] === fingerprint };
 }

@@ -13,7 +13,7 @@ const ITEM_KEY = 'id';
 export const needsTurns = (row: readonly { readonly block: string }[]): boolean =>
   row.some(({ block }) => ['get', 'put', 'delete'].includes(block));
 
-/** @param isEdited false for a row that an earlier release has stored, and that must keep its behaviour */
+/** @param isEdited false for a stored row, which must keep its behaviour */
 function withTurns(node: DagNode, { withoutGet, ...form }: FormOf<'row'>, isEdited: boolean) {
   const { concurrency } = node;
   const hasGet = form.row.some(({ block }) => block === 'get');
@@ -48,7 +48,7 @@ function itemCommands(before: DagDocument, node: DagNode, filter: FormOf<'each'>
   ];
 }
 
-/** A box of 1.3.0 stays as it is, until its key or its code changes. */
+/** A stored box stays as it is, until its key or its code changes. */
 function uniqueByOf({ nodes }: DagDocument, list: DagNode, item: DagNode): string | undefined {
   const [listBefore, itemBefore] = [list, item].map((node) =>
     nodes.find(({ id }) => id === node.id),

@@ -192,6 +192,6 @@ const portKey = ({ to, parameter = '' }: DagEdge): string => `${to}:${parameter}
 export const edgeKey = (edge: DagEdge): EdgeKey =>
   `${portKey(edge)}:${edge.from}:${outputId(edge)}`;
 
-/** The drafts of earlier releases name an edge by its port alone, which then had at most one. */
+/** A stored draft may name an edge by its port alone, if the port has no other. */
 export const isAmong = (keys: ReadonlySet<EdgeKey>, edge: DagEdge): boolean =>
   keys.has(edgeKey(edge)) || keys.has(portKey(edge));

@@ -1,26 +1,7 @@
 /** Finds an idempotency key that all runs of a block would share. Pure. */
 import { type DagShape, isIdempotencyHeader, type NodeId } from '@stormglass/core';
-import { blockOf } from './block-functions.ts';
 import { chipsOf, type FormValue, leavesOf, shapeOf } from './form-values.ts';
 import { type FormOf, storedFormOf } from './forms.ts';
-import { chipsIn, innerOf, type Member, type Template, templateOfPort } from './templates.ts';
-
-/** Whether a header, or a member of a body, holds an idempotency key. Services name both alike. */
-export const isKeyMember = ([name, value]: Member): boolean =>
-  isIdempotencyHeader(name.trim()) &&
-  ('text' in value || ('value' in value && typeof value.value === 'number'));
-
-/** The name of the first header, or member at any depth, that has such a key. */
-function fixedKeyIn(...templates: readonly (Template | undefined)[]): string | undefined {
-  for (const template of templates.filter((candidate) => candidate !== undefined)) {
-    const own = ('members' in template ? template.members : []).find(
-      (member) => isKeyMember(member) && chipsIn(member[1]).every((chip) => 'secret' in chip),
-    );
-    const name = own?.[0] ?? fixedKeyIn(...innerOf(template));
-    if (name !== undefined) return name;
-  }
-  return undefined;
-}
 
 function isFixed(value: FormValue): boolean {
   const isOne =
@@ -30,7 +11,7 @@ function isFixed(value: FormValue): boolean {
   return isOne && chipsOf(value).every((chip) => '$secret' in chip);
 }
 
-/** As {@link fixedKeyIn}, for a block with a form. */
+/** The name of the first header, or member of the body at any depth, that has such a key. */
 export const fixedKeyOfForm = ({
   headers = null,
   body = null,
@@ -47,18 +28,11 @@ export interface FixedKey {
 export const fixedKeysOf = ({ nodes }: DagShape): FixedKey[] =>
   nodes.flatMap((node) => {
     const stored = storedFormOf(node);
-    if (stored !== undefined)
-      return (stored.block === 'row' ? stored.row : [{ ...stored, id: node.id }]).flatMap(
-        (form) => {
-          const name = form.block === 'request' ? fixedKeyOfForm(form) : undefined;
-          return name === undefined ? [] : { node: form.id, name };
-        },
-      );
-    const name =
-      blockOf(node) === 'request'
-        ? fixedKeyIn(templateOfPort(node, 'headers'), templateOfPort(node, 'body'))
-        : undefined;
-    return name === undefined ? [] : { node: node.id, name };
+    if (stored === undefined) return [];
+    return (stored.block === 'row' ? stored.row : [{ ...stored, id: node.id }]).flatMap((form) => {
+      const name = form.block === 'request' ? fixedKeyOfForm(form) : undefined;
+      return name === undefined ? [] : { node: form.id, name };
+    });
   });
 
 export const FIXED_KEY_EFFECT =

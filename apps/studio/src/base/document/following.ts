@@ -1,6 +1,6 @@
 /** The commands that follow from a gesture, so that all that the studio derives stays in step. Pure. */
 import type { DagEdge, DagNode } from '@stormglass/core';
-import { blockOf } from './block-functions.ts';
+import { isStartNode } from './block-functions.ts';
 import { boxCommands } from './box-nodes.ts';
 import { applyGesture, type Command } from './command.ts';
 import { type DagDocument, edgeKey } from './document.ts';
@@ -41,7 +41,7 @@ function fieldCommands(document: DagDocument): Command[] {
     return form === undefined ? [] : { node, form, ...fieldEdgesOf(node.id, form, precedence) };
   });
   const ofRequest = document.nodes
-    .filter((node) => blockOf(node) === 'receive' || storedFormOf(node)?.block === 'parts')
+    .filter((node) => isStartNode(node) || storedFormOf(node)?.block === 'parts')
     .map(({ id }) => id);
   const wanted = derived.flatMap(({ edges }) => edges);
   const kept = new Set(wanted.map(exactly));

@@ -21,7 +21,7 @@ export interface Reading {
   readonly isList?: boolean | undefined;
   /** In a URL, an empty string is sent as it is. By default it counts as missing there. */
   readonly mayBeEmpty?: true | undefined;
-  /** Limits `else` and `leaveOut` to one kind of absence, as a released block does. */
+  /** Limits `else` and `leaveOut` to one kind of absence. Only stored forms have this setting. */
   readonly onlyIf?: 'missing' | 'null' | undefined;
 }
 

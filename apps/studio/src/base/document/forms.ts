@@ -142,7 +142,7 @@ export type StoredForm = (
   readonly from?: readonly (string | null)[] | undefined;
   /** The ones that give the request. Its caller gets 400 for a field that cannot be used. */
   readonly ofCaller?: readonly string[] | undefined;
-  /** The block was drawn before 1.3.0 with an error line, and still takes that line for such a field. */
+  /** The block takes its error line for such a field instead. Only stored forms have this setting. */
   readonly catchesFields?: true | undefined;
 };
 
@@ -183,6 +183,10 @@ export const FORM_PORTS: readonly string[] = [FORM_PORT, ITEM_PORT, ...FROM_PORT
 /** Whether a function, or a sub-DAG around one, has those ports. */
 export const takesForm = (parameters: readonly string[] = []): boolean =>
   parameters.includes(FORM_PORT) && parameters.includes(FROM_PORTS.at(-1) ?? '');
+
+/** The ports that a user fills. */
+export const offeredPorts = (parameters: readonly string[]): readonly string[] =>
+  takesForm(parameters) ? parameters.filter((port) => !FORM_PORTS.includes(port)) : parameters;
 
 const SLOTS: Readonly<Record<StoredBlock, readonly string[]>> = {
   get: ['key'],

@@ -2,13 +2,22 @@
  * The chips in the ports of functions, sub-DAGs and waits. Like a block's, such a chip has an edge only
  * while the lines put its source before it, since that edge would otherwise start the node. Pure.
  */
-import { type DagEdge, hasDefault, isErrorEdge } from '@stormglass/core';
+import { type DagEdge, hasDefault, isErrorEdge, parseCondition } from '@stormglass/core';
 import type { Command } from './command.ts';
 import { type DagDocument, edgeKey, type UnfilledPort } from './document.ts';
 import { Precedence } from './field-edges.ts';
-import { storedFormOf } from './forms.ts';
+import { chipAt, type FieldChip } from './form-values.ts';
 import { drawCommands, isDashed } from './lines.ts';
 import { nodeIn } from './outputs.ts';
+
+/** The field that an edge brings, if its `value` is a plain path. */
+export function chipOfEdge(edge: DagEdge): FieldChip | undefined {
+  const isError = isErrorEdge(edge);
+  const parsed = parseCondition(edge.value ?? (isError ? 'error' : 'result'));
+  const expression = parsed.ok && 'expression' in parsed.condition && parsed.condition.expression;
+  if (expression === false || expression.kind !== 'path') return undefined;
+  return chipAt({ node: edge.from, isError, names: expression.names.slice(1).map(String) });
+}
 
 export const withoutPort = ({ parameter: _port, value: _value, ...edge }: DagEdge): DagEdge => edge;
 
@@ -56,8 +65,6 @@ export function portChipCommands(before: DagDocument, after: DagDocument): Comma
   const precedence = new Precedence(after);
   const unfilled = (after.unfilled ?? []).filter(({ node, port, chip }) => {
     const stored = nodeIn(after, node);
-    // An edit has given a block of an earlier release a form in place of its ports.
-    if (storedFormOf(stored) !== undefined) return false;
     const isFixed = chip === undefined && stored !== undefined && hasDefault(stored, port);
     return !isFixed && precedence.linesInto(node).every(({ parameter }) => parameter !== port);
   });

@@ -156,7 +156,7 @@ export function neededNamesOf(start: DagNode | undefined): string[] {
   return [...new Set(paths.map((names) => names.join('.')))];
 }
 
-/** The start of an earlier release has no port for a form, and checks nothing. */
+/** A start under another name has no port for a form, and checks nothing. */
 export const checksRequest = (node: DagNode | undefined): boolean =>
   stemOf(node?.function) === START_FUNCTION;
 

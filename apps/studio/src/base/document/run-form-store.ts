@@ -127,7 +127,7 @@ function readStoredForm(dag: DagName): RunForm {
   }
 }
 
-/** Lenient, because an older release may have stored the form: invalid fields get their defaults. */
+/** Lenient, because the browser may hold a form of any age: invalid fields get their defaults. */
 function parseForm(stored: unknown): RunForm {
   if (typeof stored !== 'object' || stored === null) return EMPTY_FORM;
   return {

@@ -100,7 +100,7 @@ export function perform(
   const before = currentDocument(history);
   const drawn = applyGesture(before, { label, commands });
   if (drawn === before) return history;
-  // As commands of the log, so that a log of an earlier release replays as it was.
+  // As commands of the log, so that a stored log replays as it was.
   const { commands: following, document } = followingOf(before, drawn, commands);
   const moves = layOut?.(before, document, commands) ?? [];
   const after = applyGesture(document, { label, commands: moves });

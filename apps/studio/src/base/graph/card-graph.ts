@@ -63,7 +63,7 @@ export function cardPlacesOf({ cards, start }: Drawing, ofNodes: Places): Places
 export const isLaidOutDownward = ({ cards }: Drawing): boolean =>
   cards.length === 0 || cards.some(({ kind }) => !['function', 'dag', 'wait'].includes(kind));
 
-/** Whether the DAG runs downward at these places. Release 1.3.0 also stacked functions below an endpoint. */
+/** Whether the DAG runs downward at these places. A drawing may also stack functions below an endpoint. */
 export function isDrawnDownward(drawing: Drawing, places: Places): boolean {
   if (isLaidOutDownward(drawing)) return true;
   const start = places.get(START);

@@ -7,7 +7,7 @@ export const BLOCK_WIDTH = 424;
 export const BRANCH_WIDTH = 280;
 /** A *For each* is this much wider than other cards. */
 export const BOX_EXTRA_WIDTH = 64;
-/** In a drawing of release 1.3.0, how far a side branch stands to the right, and the width of its cards. */
+/** In a drawing of wide cards, how far a side branch stands to the right, and the width of its cards. */
 export const INDENT = 104;
 export const INDENTED_WIDTH = 344;
 export const HEADER_HEIGHT = 40;

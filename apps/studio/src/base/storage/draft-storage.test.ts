@@ -51,7 +51,7 @@ test('a tab that only looked at a draft does not bring it back', () => {
   expect(recoverAll()).toEqual([]);
 });
 
-test('a draft under the plain key, as earlier releases stored it, is found', () => {
+test('a draft under the plain key is found', () => {
   local.setItem('d', 'old');
   expect(recoverAll()).toEqual(['old']);
 });

@@ -47,7 +47,7 @@ export function mergeText(merge: Merge): string {
   }
 }
 
-/** Events of earlier releases do not count the siblings. */
+/** A stored event may not count the siblings. */
 export const leavesSiblings = ({ siblings, relation }: Merge): boolean =>
   siblings === undefined ? relation === 'concurrent' : siblings > 1;
 

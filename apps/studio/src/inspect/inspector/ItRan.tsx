@@ -7,7 +7,7 @@ import { focusIn, useAskedRow } from '../../author/panel-parts/use-asked-row.ts'
 import { useRun } from '../../base/backend/run-store.ts';
 import { useRunningDuration } from '../../base/backend/use-running-duration.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
-import type { Row } from '../../base/blocks/ports.ts';
+import type { Row } from '../../base/blocks/parts.ts';
 import { RowName, Sentence } from '../../base/blocks/Sentence.tsx';
 import type { BlockSentence } from '../../base/blocks/sentence.ts';
 import { Rerun } from '../../base/run/again/Rerun.tsx';

@@ -2,10 +2,9 @@
  * Where each argument of a node came from. Pure.
  */
 import type { NodeRun } from '@stormglass/contract';
-import { type DagEdge, isErrorEdge, type NodeId, parseJsonText } from '@stormglass/core';
+import { type DagEdge, isErrorEdge, type NodeId } from '@stormglass/core';
 import { takesEdge } from '../../base/text/flow-texts.ts';
 import { prettyJson } from '../../base/text/sink-results.ts';
-import { TEMPLATES_PORT, templatesOf, templateText } from '../../base/document/templates.ts';
 
 export interface ArgumentRow {
   readonly parameter: string;
@@ -18,16 +17,6 @@ export interface ArgumentRow {
 
 const sourceOf = (edge: DagEdge): string =>
   `${edge.value ?? (isErrorEdge(edge) ? 'error' : 'result')} of ${edge.from}`;
-
-/** A block's texts with chips, from the JSON texts of its arguments. */
-function templatesAmong(args: readonly (readonly [string, string])[]) {
-  if (args.every(([parameter]) => parameter !== TEMPLATES_PORT)) return new Map<string, never>();
-  const values = args.map(([parameter, text]) => {
-    const parsed = parseJsonText(text);
-    return [parameter, parsed.ok ? parsed.value : undefined] as const;
-  });
-  return templatesOf({ arguments: Object.fromEntries(values) });
-}
 
 /**
  * Arguments that the run recorded; parameters that an edge feeds but nothing arrived at yet come after
@@ -51,18 +40,7 @@ export function argumentRowsOf(
     given === undefined || Object.hasOwn(given, parameter)
       ? 'given to the run'
       : 'default in the DAG';
-  const all = Object.entries(run.arguments ?? {});
-  const templates = templatesAmong(all);
-  const shown = all.filter(([parameter]) => parameter !== TEMPLATES_PORT || templates.size === 0);
-  const recorded = shown.map(([parameter, text]): ArgumentRow => {
-    const template = templates.get(parameter);
-    if (template !== undefined)
-      return {
-        parameter,
-        text: templateText(template),
-        source: 'filled in by the block',
-        from: undefined,
-      };
+  const recorded = Object.entries(run.arguments ?? {}).map(([parameter, text]): ArgumentRow => {
     const edge = feeding.get(parameter);
     return {
       parameter,

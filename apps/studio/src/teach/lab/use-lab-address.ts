@@ -27,7 +27,7 @@ function savedLab(): OpenLab | undefined {
   const state: { readonly lab?: OpenLab; readonly hash?: string } | null = history.state;
   const lab = state?.hash === location.hash ? state.lab : undefined;
   if (lab === undefined || !experimentSchema.safeParse(lab.experiment).success) return undefined;
-  // An earlier release saved each interleaving as its schedule alone.
+  // A stored interleaving may be its schedule alone.
   return {
     ...lab,
     ways: lab.ways.map((interleaving) =>

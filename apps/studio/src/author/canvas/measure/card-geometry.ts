@@ -5,7 +5,7 @@ import type { Look } from '../../../base/blocks/looks.ts';
 import { endText, type Outcome } from '../../../base/blocks/outcomes.ts';
 import { type Part, verb } from '../../../base/blocks/parts.ts';
 import type { Callee } from '../../../base/document/callees.ts';
-import { offeredPorts } from '../../../base/document/templates.ts';
+import { offeredPorts } from '../../../base/document/forms.ts';
 import type { OutcomeSize } from '../../../base/graph/downward-layout.ts';
 import { BRANCH_WIDTH, GRID } from '../../../base/graph/node-geometry.ts';
 import type { Route } from '../../../base/graph/route-path.ts';

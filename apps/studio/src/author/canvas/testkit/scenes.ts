@@ -53,7 +53,7 @@ export function tidied(scene: Scene): Scene {
 }
 
 const functionOf: FunctionOfBlock = (block) =>
-  block === 'receive' ? 'requestFields' : FORM_FUNCTIONS[block];
+  block === 'receive' ? 'blockStart' : FORM_FUNCTIONS[block];
 
 /** The scene with a further card, and its id; or the reason why the card does not fit there. */
 export function tryAdding(

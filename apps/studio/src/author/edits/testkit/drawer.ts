@@ -31,12 +31,6 @@ export const FUNCTIONS = Object.entries({
       .map((block) => [FORM_FUNCTIONS[block], sourceOfCode(codeOfBlock(block))]),
   ),
   [START_FUNCTION]: sourceOfCode('checked-receive'),
-  requestFields: sourceOfCode('receive'),
-  getKey: sourceOfCode('get'),
-  putKey: sourceOfCode('put'),
-  putKeyByFields: sourceOfCode('put-by-fields'),
-  addToNumber: sourceOfCode('add'),
-  httpRequest: sourceOfCode('request'),
   wrap: 'export default (x = 0, y = 0) => ({ x, y })',
   needs: 'export default (x) => x',
 }).map(([name, source]) => ({ name, source }));
@@ -123,7 +117,7 @@ export class Drawer {
   }
 
   get faults(): string[] {
-    return faultsOf(this.sketch, this.history.base).map(({ card, kind }) => `${card} ${kind}`);
+    return faultsOf(this.sketch).map(({ card, kind }) => `${card} ${kind}`);
   }
 
   get lines(): string[] {

@@ -1,6 +1,6 @@
 /** The body of a `curl` command, as the rows or the text from which the block makes it again. Pure. */
 import { parseExactJson, parseJsonText } from '@stormglass/core';
-import { type Part, type Template, templateOf } from '../../../base/document/templates.ts';
+import { type Part, type Template, templateOf } from './template.ts';
 import { DATA, type Option } from './curl-options.ts';
 import { COMPUTED, type Note, Refusal, VARIABLE } from './shell-words.ts';
 

@@ -1,6 +1,6 @@
 /** The headers of a `curl` command, as the rows of a block. Pure. */
 import { isIdempotencyHeader } from '@stormglass/core';
-import { type Member, RUN_KEY } from '../../../base/document/templates.ts';
+import { type Member, RUN_KEY } from './template.ts';
 import { FROM_FILE, partsOfWord } from './curl-body.ts';
 import { noteOfRunKey } from './curl-keys.ts';
 import { type Option, valuesOf } from './curl-options.ts';

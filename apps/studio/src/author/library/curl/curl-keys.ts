@@ -1,8 +1,13 @@
 /** Puts this run's key in the place of the idempotency keys of a `curl` command's body. Pure. */
 import { isIdempotencyHeader } from '@stormglass/core';
-import { FIXED_KEY_EFFECT, isKeyMember } from '../../../base/document/fixed-key.ts';
-import { type Member, RUN_KEY, type Template } from '../../../base/document/templates.ts';
+import { FIXED_KEY_EFFECT } from '../../../base/document/fixed-key.ts';
+import { type Member, RUN_KEY, type Template } from './template.ts';
 import type { Note } from './shell-words.ts';
+
+/** Whether a header, or a member of a body, holds an idempotency key. Services name both alike. */
+const isKeyMember = ([name, value]: Member): boolean =>
+  isIdempotencyHeader(name.trim()) &&
+  ('text' in value || ('value' in value && typeof value.value === 'number'));
 
 export const noteOfRunKey = (name: string): string =>
   `${name} gets this run’s key. With one key for all runs, the service would act only once.`;

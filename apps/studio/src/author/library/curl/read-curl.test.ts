@@ -1,8 +1,19 @@
 /** The refusals and the notes. pasted-commands.long.test.ts holds the requests to those of bash and curl. */
 import { assert, expect, test } from 'vitest';
-import { RUN_KEY, type Template, templateText } from '../../../base/document/templates.ts';
+import { RUN_KEY, type Template } from './template.ts';
 import { isCurl } from '../pasted-text.ts';
 import { readCurl } from './read-curl.ts';
+
+/** Such as `{ id: ‹PAY_KEY› }`. */
+function templateText(template: Template): string {
+  if ('value' in template) return JSON.stringify(template.value);
+  if ('items' in template) return `[${template.items.map(templateText).join(', ')}]`;
+  if ('members' in template)
+    return `{ ${template.members.map(([name, one]) => `${name}: ${templateText(one)}`).join(', ')} }`;
+  return template.text
+    .map((part) => (typeof part === 'string' ? part : `‹${Object.values(part).join()}›`))
+    .join('');
+}
 
 function taken(command: string) {
   const read = readCurl(command);

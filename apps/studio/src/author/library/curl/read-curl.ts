@@ -3,7 +3,7 @@
  * what curl would, or a note says what differs. Pure.
  */
 import { RUN_TIMEOUT_MS_MAX } from '@stormglass/contract';
-import type { Member, Part, Template } from '../../../base/document/templates.ts';
+import type { Member, Part, Template } from './template.ts';
 import { urlOf } from '../pasted-text.ts';
 import { bodyOfData, bodyOfForm, dataOf, FROM_FILE, partsOfWord, urlEncoded } from './curl-body.ts';
 import { headersOf, rowsOfHeaders } from './curl-headers.ts';

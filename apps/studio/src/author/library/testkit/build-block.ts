@@ -47,7 +47,7 @@ function entryOf(code: string): string[] {
       ];
 }
 
-/** `form-get` is the `run.ts` of the block *Get*. A name without `form-` is a released block, or the start. */
+/** `form-get` is the `run.ts` of the block *Get*. A name without `form-` is the start. */
 function fileOf(code: string): URL {
   const block = code.replace(/^form-/u, '');
   if (block === code || block === 'parts') return new URL(`${block}.ts`, CODE);

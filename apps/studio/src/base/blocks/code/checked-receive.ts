@@ -1,4 +1,4 @@
-/** The node `request`, with which a drawn endpoint begins. That of earlier releases is `receive.ts`. */
+/** The node `request`, with which a drawn endpoint begins. */
 import { runNameOf } from '@stormglass/core';
 import type { RequestNeeds } from '../../document/request-needs.ts';
 import { fieldError } from './field-error.ts';

@@ -1,10 +1,12 @@
 /** Makes the value of a slot of a form. */
 import type { FieldChip, FormValue, RunChip } from '../../document/form-values.ts';
 import { fieldError } from './field-error.ts';
-import type { Encode } from './filler.ts';
 import { memberAt, readAs } from './read-as.ts';
 import type { Scope, Sources } from './scope.ts';
 import { startOf } from './start-of.ts';
+
+/** @param before the text up to the field */
+export type Encode = (text: string, name: string, before: string) => string;
 
 /** The members by which a value tells what it is. */
 interface Marks {

@@ -1,5 +1,5 @@
 /** How a field is inserted into the URL, headers and body of a request. */
-import type { Encode } from './filler.ts';
+import type { Encode } from './fill.ts';
 import { fieldError } from './field-error.ts';
 
 export function inUrl(text: string, name: string, before: string): string {

@@ -1,41 +1,32 @@
 /** A webhook of blocks that saves an order, asks above 500, and charges. */
 import type { DagEdge, DagNode } from '@stormglass/core';
 
-export const TEMPLATE = { $template: true };
-export const field = (...path: string[]) => ({ port: 'fields', path });
+export const field = (name: string) => ({ $field: `request.${name}` });
 
-/** @param amount the template of the charge's row `amount` */
-export function orderDag(amount: object = { text: [field('total')] }): {
-  nodes: DagNode[];
-  edges: DagEdge[];
-} {
-  const members = [
-    ['order', { text: [field('id')] }],
-    ['amount', amount],
-  ];
-  const charge = { method: 'POST', url: 'https://pay.example/charge', body: TEMPLATE };
+export const blockNode = (id: string, name: string, form: object): DagNode => ({
+  id,
+  function: name,
+  arguments: { form: { ...form, from: ['request'] } },
+});
+
+/** @param amount the charge's row `amount` */
+export function orderDag(amount: unknown = field('total')): { nodes: DagNode[]; edges: DagEdge[] } {
+  const put = { key: { $text: ['order:', field('id')] }, value: { $field: 'request' } };
+  const body = { order: field('id'), amount };
+  const charge = { method: 'POST', url: 'https://pay.example/charge', body };
   return {
     nodes: [
-      { id: 'request', function: 'requestFields' },
-      {
-        id: 'put-order',
-        function: 'putKeyByFields',
-        arguments: { key: TEMPLATE, templates: { key: { text: ['order:', field('id')] } } },
-      },
+      { id: 'request', function: 'blockStart' },
+      blockNode('put-order', 'blockPut', { block: 'put', ...put }),
       { id: 'approve', wait: { answer: 'yes-no', timeoutMs: 3 * 86_400_000 } },
-      {
-        id: 'post-charge',
-        function: 'httpRequest',
-        arguments: { ...charge, templates: { body: { members } } },
-      },
+      blockNode('post-charge', 'blockRequest', { block: 'request', ...charge }),
     ],
     edges: [
-      { from: 'request', to: 'put-order', parameter: 'value' },
-      { from: 'request', to: 'put-order', parameter: 'fields' },
+      { from: 'request', to: 'put-order', parameter: 'from1' },
       { from: 'put-order', to: 'approve', when: 'result.total > 500' },
       { from: 'approve', to: 'post-charge', when: 'result.ok' },
       { from: 'put-order', to: 'post-charge', when: 'else' },
-      { from: 'request', to: 'post-charge', parameter: 'fields' },
+      { from: 'request', to: 'post-charge', parameter: 'from1' },
     ],
   };
 }

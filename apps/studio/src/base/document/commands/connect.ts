@@ -3,7 +3,6 @@
  */
 import { compareTexts, type DagEdge } from '@stormglass/core';
 import { type DagDocument, edgeKey } from '../document.ts';
-import { withoutTemplate } from '../templates.ts';
 
 export interface Connect {
   readonly type: 'connect';
@@ -24,9 +23,5 @@ export function connect(document: DagDocument, { edge, isSorted }: Connect): Dag
   if (!places.has(edge.from) || !places.has(edge.to)) return document;
   const at =
     isSorted === true ? edges.findIndex((other) => compareTexts(rankOf(other), rank) > 0) : -1;
-  const { to, parameter } = edge;
-  const nodes = document.nodes.map((node) =>
-    node.id === to && parameter !== undefined ? withoutTemplate(node, parameter) : node,
-  );
-  return { ...document, nodes, edges: edges.toSpliced(at === -1 ? edges.length : at, 0, edge) };
+  return { ...document, edges: edges.toSpliced(at === -1 ? edges.length : at, 0, edge) };
 }

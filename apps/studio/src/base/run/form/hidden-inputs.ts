@@ -6,7 +6,7 @@ export const NOT_KEPT = '"[not kept]"';
 
 const MASK = /\[(?:masked|secret [^\]\s]+)\]/u;
 
-/** A machine of the last release sends only the text. */
+/** A stored run may have only the text. */
 export const lacksArguments = (run: Pick<InvocationStatus, 'arguments' | 'lacksArguments'>) =>
   run.lacksArguments ?? JSON.stringify(run.arguments ?? {}).includes(NOT_KEPT);
 

@@ -5,11 +5,10 @@
 import type { DagDetail, DagInvocationBody, Problem } from '@stormglass/contract';
 import { type DagNode, type NodeId, openPorts, parseJsonText } from '@stormglass/core';
 import { calleeKey, type Callees, signatureIn } from '../../document/callees.ts';
-import { blockOf } from '../../document/block-functions.ts';
-import { storedFormOf } from '../../document/forms.ts';
+import { isStartNode } from '../../document/block-functions.ts';
+import { storedFormOf, offeredPorts } from '../../document/forms.ts';
 import { isRecord } from '../../document/stored-document.ts';
 import { fieldId } from '../../document/run-form-store.ts';
-import { offeredPorts, templatesOf } from '../../document/templates.ts';
 
 export interface ArgumentField {
   readonly id: string;
@@ -35,13 +34,13 @@ export function argumentFieldsOf(
   const ports = openPorts(dag, (node) => signatureOf(calleeKey(node)));
   const takesRequest = ({ id }: DagNode) =>
     ports.some(({ node, name }) => node === id && name === REQUEST_PORT);
-  const receiver = dag.nodes.find((node) => blockOf(node) === 'receive' && takesRequest(node));
+  const receiver = dag.nodes.find((node) => isStartNode(node) && takesRequest(node));
   const parts = receiver && dag.nodes.find((node) => storedFormOf(node)?.block === 'parts');
   return ports.flatMap(({ node, name, required }): ArgumentField | [] => {
     if (node === parts?.id || (node === receiver?.id && name !== REQUEST_PORT)) return [];
     const own = dag.nodes.find(({ id }) => id === node);
     const offered = offeredPorts((own && callees.get(calleeKey(own))?.parameters) ?? []);
-    if (own === undefined || !offered.includes(name) || templatesOf(own).has(name)) return [];
+    if (own === undefined || !offered.includes(name)) return [];
     const fixed = new Map(Object.entries(own.arguments ?? {}));
     const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
     if (fixed.has(name)) return { ...field, defaultText: typedText(fixed.get(name)) };

@@ -6,7 +6,6 @@ import { useDocument, useOpenDocument } from '../../document/document-store.ts';
 import { toDagDetail } from '../../document/document.ts';
 import { formOf, mockId, runFormStore } from '../../document/run-form-store.ts';
 import { argumentFieldsOf } from './invocation-form.ts';
-import { takesTemplates } from '../../document/templates.ts';
 
 export const NO_FUNCTIONS = new Map<string, never>();
 
@@ -20,15 +19,10 @@ export function useInput() {
   const fields = useMemo(() => argumentFieldsOf(dag, functions), [dag, functions]);
   const mocked = dag.nodes.map(({ id }) => id).filter((id) => form.mocks.has(mockId(id)));
   const waits = new Set(dag.nodes.flatMap(({ id, wait }) => (wait === undefined ? [] : id)));
-  const blocks = new Set(
-    dag.nodes.flatMap(({ id, function: callee = '' }) =>
-      takesTemplates(functions.get(callee)?.parameters) ? id : [],
-    ),
-  );
-  // The start leaves out a fixed value, a wait's ports, and what a block can do without.
+  // The start leaves out a fixed value, and a wait's optional ports.
   const shown = fields.filter(
     ({ id, node, defaultText, isRequired }) =>
-      (defaultText === undefined && (isRequired || !(blocks.has(node) || waits.has(node)))) ||
+      (defaultText === undefined && (isRequired || !waits.has(node))) ||
       (form.texts.get(id) ?? '').trim() !== '',
   );
   return { dag, functions, form, fields, shown, mocked };

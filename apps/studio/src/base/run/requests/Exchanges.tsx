@@ -2,7 +2,7 @@
 import { becameGetText } from '@stormglass/core';
 import { useBackend } from '../../backend/backend.ts';
 import { runStoreOf, useRun } from '../../backend/run-store.ts';
-import type { Row } from '../../blocks/ports.ts';
+import type { Row } from '../../blocks/parts.ts';
 import { fetchExplanation, fetchOutcomeText } from '../../text/fetch-text.ts';
 import { durationText } from '../../text/format-amount.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';

@@ -4,7 +4,7 @@ import { useLive } from '../../backend/use-live.ts';
 
 export function CancelledNote({ invocation }: { readonly invocation: InvocationId }) {
   const crashes = useLive((live) => live.crashes);
-  // The event of a machine with an earlier release names the run only in its reason.
+  // A stored event may name the run only in its reason.
   const ended = crashes.filter(({ endedFor, detail }) =>
     endedFor === undefined ? detail?.endsWith(` ${invocation} was over`) : endedFor === invocation,
   );

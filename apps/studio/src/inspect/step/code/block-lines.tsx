@@ -48,7 +48,7 @@ const isEnd = ({ record }: Moment): boolean =>
 const answerText = (fetch: RecordOf<'fetch.finished'>): string =>
   `${fetch.status === undefined ? '' : 'got '}${fetchOutcomeText(fetch)}`;
 
-/** The JSON texts of both numbers. A released block has them as its ports. */
+/** The JSON texts of both numbers. */
 function summandsOf(node: DagNode, values: Readonly<Record<string, string>>) {
   const form = storedFormOf(node);
   if (form?.block !== 'add') return values;

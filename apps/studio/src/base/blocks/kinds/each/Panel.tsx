@@ -101,7 +101,7 @@ function Steps({ card, item }: { readonly card: Card; readonly item: ItemPreview
 function LastRows({ card, form, edit }: PanelProps<'each'>) {
   const { node } = card;
   const isKeyedByList = canKeyItems(useSketch(), card);
-  // Until its first edit, a box of 1.3.0 has the key on its node.
+  // Until its first edit, a box with older code has the key on its node.
   const keyBy = form.onlyNew === undefined ? (form.keyBy ?? node.eachKey) : undefined;
   const continues = node.continueOnError === true;
   const takesTurns =
