@@ -17,18 +17,8 @@ test('every import follows the rules', () => {
   expect(importProblems(imports, loaded)).toEqual([]);
 });
 
-/**
- * A block's folder is in the studio's lowest top-level folder, but also holds its panel, which belongs to the
- * editor and is loaded on demand. So its components, and the types that it imports, may lead back up.
- */
-const BLOCK_FOLDERS = 'apps/studio/src/base/blocks/kinds/';
-
 test('no files or folders import each other in a circle', () => {
-  const layered = [...imports].map(([path, all]) => {
-    if (!path.startsWith(BLOCK_FOLDERS)) return [path, all] as const;
-    return [path, path.endsWith('.tsx') ? [] : (loaded.get(path) ?? [])] as const;
-  });
-  expect(importCircles(new Map(layered))).toEqual([]);
+  expect(importCircles(imports)).toEqual([]);
 });
 
 test('no modules of the Python package import each other in a circle, not even inside a function', () => {

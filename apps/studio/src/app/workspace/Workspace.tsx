@@ -30,15 +30,7 @@ const TriesDialog = lazyComponent(
   async () => (await import('../../author/flow-forms/TriesDialog.tsx')).TriesDialog,
 );
 
-export async function loadPanel() {
-  const [{ SelectionPanel }] = await Promise.all([
-    import('./SelectionPanel.tsx'),
-    import('../../author/block-panels/BlockPanel.tsx').then(({ loadBlockPanels }) =>
-      loadBlockPanels(),
-    ),
-  ]);
-  return SelectionPanel;
-}
+export const loadPanel = async () => (await import('./SelectionPanel.tsx')).SelectionPanel;
 
 export const loadWorkbench = async () => ({
   default: (await import('./SelectionWorkbench.tsx')).SelectionWorkbench,

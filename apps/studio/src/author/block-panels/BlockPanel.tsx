@@ -10,26 +10,39 @@ import { changeForm, waitingForms } from '../edits/actions.ts';
 import { setTrialForm, usePreview } from '../example/example-store.ts';
 import { stayingOf } from '../example/shown-item.ts';
 import { type Edit, FillingContext } from '../slots/FormSlot.tsx';
-import { BLOCK_KINDS, BLOCKS } from '../../base/blocks/kinds/table.ts';
 import type { PanelProps } from './FormBody.tsx';
+import { AddPanel } from './kinds/AddPanel.tsx';
+import { DeletePanel } from './kinds/DeletePanel.tsx';
+import { EachPanel } from './kinds/EachPanel.tsx';
+import { FindPanel } from './kinds/FindPanel.tsx';
+import { GetPanel } from './kinds/GetPanel.tsx';
+import { IfPanel } from './kinds/IfPanel.tsx';
+import { MakePanel } from './kinds/MakePanel.tsx';
+import { MergePanel } from './kinds/MergePanel.tsx';
+import { PutPanel } from './kinds/PutPanel.tsx';
+import { RequestPanel } from './kinds/RequestPanel.tsx';
+import { RespondPanel } from './kinds/RespondPanel.tsx';
+import { ResumePanel } from './kinds/ResumePanel.tsx';
 import { WaitPanel } from './WaitPanel.tsx';
 
-const panels: { [Kind in FormBlock]?: ComponentType<PanelProps<Kind>> } = {};
+/** A kind of form that is missing here does not compile. */
+const PANELS: { readonly [Kind in FormBlock]: ComponentType<PanelProps<Kind>> } = {
+  respond: RespondPanel,
+  get: GetPanel,
+  put: PutPanel,
+  merge: MergePanel,
+  delete: DeletePanel,
+  find: FindPanel,
+  request: RequestPanel,
+  make: MakePanel,
+  add: AddPanel,
+  if: IfPanel,
+  each: EachPanel,
+  resume: ResumePanel,
+};
 
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- it ties the panel to its key
-async function loadPanelOf<Kind extends FormBlock>(kind: Kind): Promise<void> {
-  const loaded: { [Own in Kind]?: ComponentType<PanelProps<Own>> } = panels;
-  loaded[kind] = await BLOCKS[kind].panel();
-}
-
-/** Loads the panels of all blocks before the first is shown, so that selecting a card never has to wait. */
-export const loadBlockPanels = () => Promise.all(BLOCK_KINDS.map((kind) => loadPanelOf(kind)));
-
-function panelOf<Kind extends FormBlock>(kind: Kind): ComponentType<PanelProps<Kind>> {
-  const panel = panels[kind];
-  if (panel === undefined) throw new Error('Call loadBlockPanels before showing a block’s panel.');
-  return panel;
-}
+const panelOf = <Kind extends FormBlock>(kind: Kind): ComponentType<PanelProps<Kind>> =>
+  PANELS[kind];
 
 /** Each time a control gets the focus, its keystrokes begin a new step of undo. */
 let visits = 0;

@@ -155,7 +155,7 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
     row,
     headline: [MISSING, advice],
   });
-  const own = definitionOf(form).check?.(form, card, sketch) ?? [];
+  const own = definitionOf(form).check?.(form) ?? [];
   const found = slotsOf(form).flatMap(({ value, at: slot }) =>
     [...leavesOf(value, slot)].flatMap(({ shape, at }, index, all) => {
       // The chip before it tells of its empty stand-in.

@@ -37,7 +37,7 @@ function cardWarnings(sketch: Sketch, { checkOutside }: ProblemContext): Problem
   const ofForms = [...sketch.drawing.cardById.values()].flatMap((card) => {
     const { form, id } = card;
     if (form === undefined) return [];
-    return [...(definitionOf(form).check?.(form, card, sketch) ?? []), ...textWarningsOf(form)]
+    return [...(definitionOf(form).check?.(form) ?? []), ...textWarningsOf(form)]
       .filter(({ severity }) => severity === 'warning')
       .map((finding) => ({ ...finding, card: id }));
   });

@@ -38,15 +38,6 @@ import { BLOCKS, definitionOf, entryOf, isFormBlock } from './kinds/table.ts';
 /** The value that a chip's field had in a run. */
 export type Got = (chip: Chip) => FieldChip['got'];
 
-/** The phrases from which a block makes its sentence. */
-export interface FormWords {
-  /** A slot's value. An empty slot reads “which `question`?”, and with `isText` a string has no quotes. */
-  readonly partsOf: (value: FormValue | undefined, question: string, isText?: boolean) => Part[];
-  readonly chipsIn: (value: FormValue | undefined) => Part[];
-  readonly summaryOf: (value: FormValue, lead: string) => Part[];
-  readonly conditionsOf: (conditions: Conditions) => Part[];
-}
-
 /** The form of a node, or of a block in a box. */
 function formAt(id: NodeId, { nodes }: Program): StoredForm | undefined {
   const node = nodes.find((candidate) => candidate.id === id);

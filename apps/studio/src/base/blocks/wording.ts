@@ -1,10 +1,21 @@
 /** The ways to word a sentence that the blocks share. Pure. */
+import type { FormValue } from '../document/form-values.ts';
+import type { Conditions } from '../document/forms.ts';
 import { code, type Part, partsText, verb, words } from './parts.ts';
 
 export interface Wording {
   readonly parts: readonly Part[];
   /** The verb and its subject, for little room. */
   readonly brief: readonly Part[];
+}
+
+/** The phrases from which a block makes its sentence. */
+export interface FormWords {
+  /** A slot's value. An empty slot reads “which `question`?”, and with `isText` a string has no quotes. */
+  readonly partsOf: (value: FormValue | undefined, question: string, isText?: boolean) => Part[];
+  readonly chipsIn: (value: FormValue | undefined) => Part[];
+  readonly summaryOf: (value: FormValue, lead: string) => Part[];
+  readonly conditionsOf: (conditions: Conditions) => Part[];
 }
 
 const CHIPS_MAX = 2;

@@ -1,20 +1,14 @@
 /** The definition of a kind of block. Each folder beside this file has one. */
 import type { DagNode, NodeId } from '@stormglass/core';
-import type { ComponentType } from 'react';
-import type { PanelProps } from '../../../author/block-panels/FormBody.tsx';
 import type { FormValue } from '../../document/form-values.ts';
 import type { Form, FormBlock, Limit } from '../../document/forms.ts';
 import type { Output } from '../../document/outputs.ts';
 import { countText } from '../../text/format-amount.ts';
 import type { Scope } from '../code/scope.ts';
-import type { FormWords } from '../form-words.ts';
 import type { Look } from '../looks.ts';
 import type { Piece } from '../preview-pieces.ts';
 import type { CardPreview, PreviewOperation } from '../preview.ts';
-import type { Wording } from '../wording.ts';
-import type { Finding } from '../../../author/drawing/finding.ts';
-import type { Sketch } from '../../../author/drawing/sketch.ts';
-import type { Card } from '../drawing.ts';
+import type { FormWords, Wording } from '../wording.ts';
 
 export type FormOfKind<Kind extends FormBlock> = Extract<Form, { readonly block: Kind }>;
 
@@ -67,8 +61,23 @@ export interface LinePreview extends CardPreview {
   readonly isInBox: boolean;
 }
 
+/** An error or a warning about a form. */
+export interface FormFinding {
+  /** An error stops *Run* and *Publish…*. A warning can be dismissed. */
+  readonly severity: 'error' | 'warning';
+  /** Up to 20 lower-case letters and dashes. A dismissed warning is saved under it, so it must not change. */
+  readonly kind: string;
+  /**
+   * For `openPanel`: a slot's path joined by dots, `join`, `outcome:ID` or `port:NAME`. Absent if no single
+   * row of the panel fixes it.
+   */
+  readonly row?: string | undefined;
+  /** The problem, and its cause or remedy. Backticks stand around names. */
+  readonly headline: readonly [what: string, advice: string];
+}
+
 /** The error of a setting that has yet to be chosen. */
-export const missingValue = (row: string, advice: string): Finding => ({
+export const missingValue = (row: string, advice: string): FormFinding => ({
   severity: 'error',
   kind: 'empty',
   row,
@@ -109,7 +118,5 @@ export interface Block<Kind extends FormBlock, Own extends Form = FormOfKind<Kin
   readonly outcomeLabels?: ReadonlyMap<string | undefined, string>;
   effects(form: Own): Effects;
   /** Its own errors and warnings. Empty slots and unusable chips are found for every block. */
-  check?(form: Own, card: Card, sketch: Sketch): readonly Finding[];
-  /** A dynamic import, because screens that only show a DAG must not load the editor. */
-  panel(): Promise<ComponentType<PanelProps<Kind>>>;
+  check?(form: Own): readonly FormFinding[];
 }

@@ -26,5 +26,4 @@ export const addBlock: Block<'add'> = {
   sentence: ({ amount, number }, { partsOf }) =>
     saying('Add', partsOf(amount, 'amount'), words(' to '), ...partsOf(number, 'number')),
   effects: () => ({ hasFields: true }),
-  panel: async () => (await import('./Panel.tsx')).AddPanel,
 };

@@ -39,5 +39,4 @@ export const deleteBlock: Block<'delete'> = {
     needsCommit: true,
     hasFields: false,
   }),
-  panel: async () => (await import('./Panel.tsx')).DeletePanel,
 };

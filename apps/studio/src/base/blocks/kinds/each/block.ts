@@ -87,5 +87,4 @@ export const eachBlock: Block<'each'> = {
       ? []
       : [missingValue('by', 'Put a field of the item into By.')];
   },
-  panel: async () => (await import('./Panel.tsx')).EachPanel,
 };

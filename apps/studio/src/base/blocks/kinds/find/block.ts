@@ -66,5 +66,4 @@ export const findBlock: Block<'find'> = {
           },
         ]
       : [],
-  panel: async () => (await import('./Panel.tsx')).FindPanel,
 };

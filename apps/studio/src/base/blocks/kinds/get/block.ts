@@ -35,5 +35,4 @@ export const getBlock: Block<'get'> = {
       : [strong(key), words(' is '), ...valuePieces(operation.value, room - key.length - 3)];
   },
   effects: ({ key }) => ({ reads: key, hasFields: true }),
-  panel: async () => (await import('./Panel.tsx')).GetPanel,
 };

@@ -72,5 +72,4 @@ export const ifBlock: Block<'if'> = {
   effects: () => ({ hasFields: false }),
   check: ({ conditions }) =>
     conditions.length === 0 ? [missingValue('conditions', 'Add a condition.')] : [],
-  panel: async () => (await import('./Panel.tsx')).IfPanel,
 };

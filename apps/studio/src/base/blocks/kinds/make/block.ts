@@ -41,5 +41,4 @@ export const makeBlock: Block<'make'> = {
     saying('Make', [code(name)], ...summaryOf(value, ' of')),
   previewLine: ({ value }, { result, room }) => resultPieces(result, room, value),
   effects: () => ({ hasFields: true }),
-  panel: async () => (await import('./Panel.tsx')).MakePanel,
 };

@@ -90,5 +90,4 @@ export const mergeBlock: Block<'merge'> = {
   },
   settings: (form) => ({ Merges: ENTRIES[form.lattice].title }),
   effects: ({ key }) => ({ merges: key, needsCommit: true, hasFields: true }),
-  panel: async () => (await import('./Panel.tsx')).MergePanel,
 };

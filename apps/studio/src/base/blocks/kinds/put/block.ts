@@ -94,5 +94,4 @@ export const putBlock: Block<'put'> = {
     [EXISTS.when, 'Exists'],
   ]),
   effects: ({ key }) => ({ puts: key, needsCommit: true, hasFields: false }),
-  panel: async () => (await import('./Panel.tsx')).PutPanel,
 };

@@ -95,5 +95,4 @@ export const requestBlock: Block<'request'> = {
     ...(pages && { fields: ['items', 'pages', ...(pages.thenStop ? ['hasMore'] : [])] }),
   }),
   check: checkRequest,
-  panel: async () => (await import('./Panel.tsx')).RequestPanel,
 };

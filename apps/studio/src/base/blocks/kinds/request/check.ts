@@ -1,11 +1,10 @@
 /** The warnings of an *HTTP request*. Pure. */
-import type { Finding } from '../../../../author/drawing/finding.ts';
 import { FIXED_KEY_EFFECT, fixedKeyOfForm } from '../../../document/fixed-key.ts';
 import { chipsOf, textPartsOf } from '../../../document/form-values.ts';
-import { type FormOfKind, missingValue } from '../block.ts';
+import { type FormFinding, type FormOfKind, missingValue } from '../block.ts';
 import { hasParameter } from './propose-pages.ts';
 
-function pagesErrorsOf({ pages, url }: FormOfKind<'request'>): Finding[] {
+function pagesErrorsOf({ pages, url }: FormOfKind<'request'>): FormFinding[] {
   if (pages === undefined || pages.by === 'link') return [];
   const { by, next = [], parameter = '' } = pages;
   if (by === 'cursor' && next.length === 0)
@@ -17,7 +16,7 @@ function pagesErrorsOf({ pages, url }: FormOfKind<'request'>): Finding[] {
     : [];
 }
 
-export function checkRequest(form: FormOfKind<'request'>): Finding[] {
+export function checkRequest(form: FormOfKind<'request'>): FormFinding[] {
   const { method, url, body } = form;
   const findings = pagesErrorsOf(form);
   const warn = (kind: string, row: string | undefined, ...headline: [string, string]) =>

@@ -45,5 +45,4 @@ export const respondBlock: Block<'respond'> = {
   },
   outcomes: () => [],
   effects: () => ({ hasFields: false }),
-  panel: async () => (await import('./Panel.tsx')).RespondPanel,
 };

@@ -2,11 +2,10 @@
 import { ownMemberOf } from '@stormglass/core';
 import { StepForward } from 'lucide-react';
 import { EMPTY, type FormValue } from '../../../document/form-values.ts';
-import type { FormWords } from '../../form-words.ts';
 import { nameAfter } from '../../node-names.ts';
 import { code, type Part, words } from '../../parts.ts';
 import { strong, briefValue, valuePieces } from '../../preview-pieces.ts';
-import { saying } from '../../wording.ts';
+import { type FormWords, saying } from '../../wording.ts';
 import { type Block, missingValue } from '../block.ts';
 import { playResume } from './run.ts';
 
@@ -54,5 +53,4 @@ export const resumeBlock: Block<'resume'> = {
     ...(dag === '' ? [missingValue('dag', 'Say whose run to resume.')] : []),
     ...(wait === '' ? [missingValue('wait', 'Say which wait to answer.')] : []),
   ],
-  panel: async () => (await import('./Panel.tsx')).ResumePanel,
 };

@@ -1,9 +1,9 @@
 /** The panel of *Delete a key*. */
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { KeyRow } from '../../../../author/block-panels/KeyRow.tsx';
-import { OperationLines } from '../../../../author/block-panels/PreviewLines.tsx';
-import { Hint } from '../../../../author/panel-parts/parts.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { KeyRow } from '../KeyRow.tsx';
+import { OperationLines } from '../PreviewLines.tsx';
+import { Hint } from '../../panel-parts/parts.tsx';
 
 export function DeletePanel(props: PanelProps<'delete'>) {
   const { card, form, shown, preview, edit } = props;

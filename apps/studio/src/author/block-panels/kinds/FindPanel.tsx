@@ -1,19 +1,19 @@
 /** The panel of *Find keys*. */
 import { ownMemberOf } from '@stormglass/core';
-import { useBackend } from '../../../backend/backend.ts';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { Pieces } from '../../../../author/block-panels/PreviewLines.tsx';
-import { jsonPieces, textPieces } from '../../../../author/block-panels/tinting.ts';
-import { addAt } from '../../../../author/canvas/adding.ts';
-import { useDrawing } from '../../../../author/drawing/use-drawing.ts';
-import { AddButton, Hint, LabelledRow } from '../../../../author/panel-parts/parts.tsx';
-import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
-import { countText } from '../../../text/format-amount.ts';
-import { readable } from '../../preview.ts';
-import { LimitRow } from '../../../../author/block-panels/LimitRow.tsx';
-import { KEYS_BY_DEFAULT } from './block.ts';
-import styles from './Panel.module.css';
+import { useBackend } from '../../../base/backend/backend.ts';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { Pieces } from '../PreviewLines.tsx';
+import { jsonPieces, textPieces } from '../tinting.ts';
+import { addAt } from '../../canvas/adding.ts';
+import { useDrawing } from '../../drawing/use-drawing.ts';
+import { AddButton, Hint, LabelledRow } from '../../panel-parts/parts.tsx';
+import { FormSlot } from '../../slots/FormSlot.tsx';
+import { countText } from '../../../base/text/format-amount.ts';
+import { readable } from '../../../base/blocks/preview.ts';
+import { LimitRow } from '../LimitRow.tsx';
+import { KEYS_BY_DEFAULT } from '../../../base/blocks/kinds/find/block.ts';
+import styles from './FindPanel.module.css';
 
 const ROWS_SHOWN_MAX = 20;
 const KEYS_MAX = 10_000;

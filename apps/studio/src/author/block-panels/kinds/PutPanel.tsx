@@ -1,24 +1,20 @@
 /** The panel of *Put a key*. */
 import { useState } from 'react';
 import { ownMemberOf, TTL_MS_MAX } from '@stormglass/core';
-import { DurationFields } from '../../../../author/block-panels/DurationFields.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { KeyRow } from '../../../../author/block-panels/KeyRow.tsx';
-import { ValueRows } from '../../../../author/block-panels/MessageRows.tsx';
-import {
-  LabelledLine,
-  OperationLines,
-  Pieces,
-} from '../../../../author/block-panels/PreviewLines.tsx';
-import { jsonPieces } from '../../../../author/block-panels/tinting.ts';
-import { useSketch } from '../../../../author/drawing/use-drawing.ts';
-import { firstFormOf } from '../../../../author/edits/first-forms.ts';
-import { usePreview } from '../../../../author/example/example-store.ts';
-import { Check, Hint } from '../../../../author/panel-parts/parts.tsx';
-import { ttlText } from '../../../text/format-amount.ts';
-import { FIRST_TTL_MS } from './block.ts';
-import styles from './Panel.module.css';
+import { DurationFields } from '../DurationFields.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { KeyRow } from '../KeyRow.tsx';
+import { ValueRows } from '../MessageRows.tsx';
+import { LabelledLine, OperationLines, Pieces } from '../PreviewLines.tsx';
+import { jsonPieces } from '../tinting.ts';
+import { useSketch } from '../../drawing/use-drawing.ts';
+import { firstFormOf } from '../../edits/first-forms.ts';
+import { usePreview } from '../../example/example-store.ts';
+import { Check, Hint } from '../../panel-parts/parts.tsx';
+import { ttlText } from '../../../base/text/format-amount.ts';
+import { FIRST_TTL_MS } from '../../../base/blocks/kinds/put/block.ts';
+import styles from './PutPanel.module.css';
 
 function Expiry({ form, edit }: Pick<PanelProps<'put'>, 'form' | 'edit'>) {
   // The field stays while its number is deleted and typed again.

@@ -1,19 +1,19 @@
 /** The setting *Read all pages* in the panel of a GET. */
 import { useEffect, useEffectEvent } from 'react';
-import { LimitRow } from '../../../../author/block-panels/LimitRow.tsx';
-import { LiveField } from '../../../../author/panel-parts/LiveField.tsx';
-import { Check, Hint, LabelledRow, Segments } from '../../../../author/panel-parts/parts.tsx';
-import { shortText } from '../../../../author/slots/field-texts.ts';
-import type { Edit } from '../../../../author/slots/FormSlot.tsx';
-import type { FormOf, Pages } from '../../../document/forms.ts';
-import { memberAt } from '../../preview.ts';
+import { LimitRow } from '../LimitRow.tsx';
+import { LiveField } from '../../panel-parts/LiveField.tsx';
+import { Check, Hint, LabelledRow, Segments } from '../../panel-parts/parts.tsx';
+import { shortText } from '../../slots/field-texts.ts';
+import type { Edit } from '../../slots/FormSlot.tsx';
+import type { FormOf, Pages } from '../../../base/document/forms.ts';
+import { memberAt } from '../../../base/blocks/preview.ts';
 import {
   membersOf,
   PAGES_DEFAULT,
   PAGES_MAX,
   proposePages,
   withFirstPage,
-} from './propose-pages.ts';
+} from '../../../base/blocks/kinds/request/propose-pages.ts';
 
 const WAYS = [
   { id: 'link', label: 'Next link' },

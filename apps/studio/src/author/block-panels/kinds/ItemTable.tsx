@@ -1,15 +1,20 @@
 /** The items of the example's list, with those that the filter keeps first. */
 import { Check } from 'lucide-react';
 import { useState } from 'react';
-import { isChip, isFieldChip, originOf, type FormValue } from '../../../document/form-values.ts';
-import type { Condition } from '../../../document/forms.ts';
-import { isRecord } from '../../../document/stored-document.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { type ItemPreview, memberAt, readable } from '../../preview.ts';
-import { stayingOf } from '../../../../author/example/shown-item.ts';
-import { Section } from '../../../../author/panel-parts/parts.tsx';
-import { shortText } from '../../../../author/slots/field-texts.ts';
-import styles from '../../../../author/block-panels/BlockPanels.module.css';
+import {
+  isChip,
+  isFieldChip,
+  originOf,
+  type FormValue,
+} from '../../../base/document/form-values.ts';
+import type { Condition } from '../../../base/document/forms.ts';
+import { isRecord } from '../../../base/document/stored-document.ts';
+import { Button } from '../../../base/ui/Button.tsx';
+import { type ItemPreview, memberAt, readable } from '../../../base/blocks/preview.ts';
+import { stayingOf } from '../../example/shown-item.ts';
+import { Section } from '../../panel-parts/parts.tsx';
+import { shortText } from '../../slots/field-texts.ts';
+import styles from '../BlockPanels.module.css';
 
 const [ROWS_MAX, COLUMNS_MAX] = [6, 3];
 

@@ -1,22 +1,22 @@
 /** The panel of *Respond*. */
 import { parseJsonText } from '@stormglass/core';
-import { Select } from '../../../ui/Select.tsx';
-import { EMPTY, rowsValue } from '../../../document/form-values.ts';
-import { namesText } from '../../../text/phrases.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { usePaths } from '../../../../author/paths/use-paths.ts';
-import { useKeepPuts } from '../../../../author/triggers/use-rollbacks.ts';
-import { LiveField } from '../../../../author/panel-parts/LiveField.tsx';
-import { LabelledRow, PanelNotice } from '../../../../author/panel-parts/parts.tsx';
-import { isEmpty, rowsOf } from '../../../../author/drawing/row-edits.ts';
-import { HeaderLines, Pieces } from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { bodyKindOf, headersValue } from '../../../../author/drawing/message-body.ts';
-import { BodyRows, HeaderRows } from '../../../../author/block-panels/MessageRows.tsx';
-import { jsonPieces, textPieces } from '../../../../author/block-panels/tinting.ts';
+import { Select } from '../../../base/ui/Select.tsx';
+import { EMPTY, rowsValue } from '../../../base/document/form-values.ts';
+import { namesText } from '../../../base/text/phrases.ts';
+import { Button } from '../../../base/ui/Button.tsx';
+import { usePaths } from '../../paths/use-paths.ts';
+import { useKeepPuts } from '../../triggers/use-rollbacks.ts';
+import { LiveField } from '../../panel-parts/LiveField.tsx';
+import { LabelledRow, PanelNotice } from '../../panel-parts/parts.tsx';
+import { isEmpty, rowsOf } from '../../drawing/row-edits.ts';
+import { HeaderLines, Pieces } from '../PreviewLines.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { bodyKindOf, headersValue } from '../../drawing/message-body.ts';
+import { BodyRows, HeaderRows } from '../MessageRows.tsx';
+import { jsonPieces, textPieces } from '../tinting.ts';
 import { useState } from 'react';
-import { isRecord } from '../../../document/stored-document.ts';
+import { isRecord } from '../../../base/document/stored-document.ts';
 
 const REASONS = new Map([
   [200, 'OK'],

@@ -1,9 +1,9 @@
 /** The panel of *Get a key*. */
-import { OperationLines } from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
+import { OperationLines } from '../PreviewLines.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
 
-import { KeyRow } from '../../../../author/block-panels/KeyRow.tsx';
+import { KeyRow } from '../KeyRow.tsx';
 
 export function GetPanel(props: PanelProps<'get'>) {
   const { card, form, shown, preview, note, edit } = props;

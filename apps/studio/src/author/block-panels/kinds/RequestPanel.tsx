@@ -8,38 +8,33 @@ import {
   useState,
 } from 'react';
 import { useStore } from 'zustand';
-import { useBackend } from '../../../backend/backend.ts';
-import { textPartsOf, textValue } from '../../../document/form-values.ts';
-import type { FormOf } from '../../../document/forms.ts';
-import { useNodeRun } from '../../../document/use-node-run.ts';
-import { countText } from '../../../text/format-amount.ts';
-import { Button, IconButton } from '../../../ui/Button.tsx';
-import { shortcutLetterOf } from '../../../ui/commands.ts';
-import { Select } from '../../../ui/Select.tsx';
-import { getSketch } from '../../../../author/drawing/use-drawing.ts';
-import { AllowHost } from '../../../../author/block-panels/AllowHost.tsx';
-import { isCurl, urlOf } from '../../../../author/library/pasted-text.ts';
-import { hostOf } from '../../../../author/library/request-hosts.ts';
-import { Line, PanelNotice } from '../../../../author/panel-parts/parts.tsx';
-import { type Edit, FormSlot } from '../../../../author/slots/FormSlot.tsx';
-import { declineToken } from '../../../../author/pasting/held-tokens.ts';
-import { isSame } from '../../../../author/slots/slot-text.ts';
-import { AnswerRow } from '../../../../author/block-panels/AnswerRow.tsx';
-import { OperationLines } from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { BodyRows, HeaderRows } from '../../../../author/block-panels/MessageRows.tsx';
-import {
-  pasteCurl,
-  type Pasted,
-  pastedStore,
-  withHeldTokens,
-} from '../../../../author/pasting/paste-curl.ts';
-import { SecretNotices, SecretOffers } from '../../../../author/block-panels/SecretNotices.tsx';
-import { tokensIn } from '../../../../author/pasting/tokens.ts';
-import { readable } from '../../preview.ts';
+import { useBackend } from '../../../base/backend/backend.ts';
+import { textPartsOf, textValue } from '../../../base/document/form-values.ts';
+import type { FormOf } from '../../../base/document/forms.ts';
+import { useNodeRun } from '../../../base/document/use-node-run.ts';
+import { countText } from '../../../base/text/format-amount.ts';
+import { Button, IconButton } from '../../../base/ui/Button.tsx';
+import { shortcutLetterOf } from '../../../base/ui/commands.ts';
+import { Select } from '../../../base/ui/Select.tsx';
+import { getSketch } from '../../drawing/use-drawing.ts';
+import { AllowHost } from '../AllowHost.tsx';
+import { isCurl, urlOf } from '../../library/pasted-text.ts';
+import { hostOf } from '../../library/request-hosts.ts';
+import { Line, PanelNotice } from '../../panel-parts/parts.tsx';
+import { type Edit, FormSlot } from '../../slots/FormSlot.tsx';
+import { declineToken } from '../../pasting/held-tokens.ts';
+import { isSame } from '../../slots/slot-text.ts';
+import { AnswerRow } from '../AnswerRow.tsx';
+import { OperationLines } from '../PreviewLines.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { BodyRows, HeaderRows } from '../MessageRows.tsx';
+import { pasteCurl, type Pasted, pastedStore, withHeldTokens } from '../../pasting/paste-curl.ts';
+import { SecretNotices, SecretOffers } from '../SecretNotices.tsx';
+import { tokensIn } from '../../pasting/tokens.ts';
+import { readable } from '../../../base/blocks/preview.ts';
 import { PagesRows } from './PagesRows.tsx';
-import styles from '../../../../author/block-panels/BlockPanels.module.css';
+import styles from '../BlockPanels.module.css';
 
 type Request = FormOf<'request'>;
 

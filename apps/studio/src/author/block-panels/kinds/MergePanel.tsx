@@ -1,13 +1,13 @@
 /** The panel of *Count*, *Add to a set* and *Keep the largest*. */
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { KeyRow } from '../../../../author/block-panels/KeyRow.tsx';
-import { LabelledLine, Pieces } from '../../../../author/block-panels/PreviewLines.tsx';
-import { jsonPieces } from '../../../../author/block-panels/tinting.ts';
-import { Hint, LabelledRow, PanelNotice, Section } from '../../../../author/panel-parts/parts.tsx';
-import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
-import { isUnknown, readable } from '../../preview.ts';
-import { contributionSlotOf } from './block.ts';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { KeyRow } from '../KeyRow.tsx';
+import { LabelledLine, Pieces } from '../PreviewLines.tsx';
+import { jsonPieces } from '../tinting.ts';
+import { Hint, LabelledRow, PanelNotice, Section } from '../../panel-parts/parts.tsx';
+import { FormSlot } from '../../slots/FormSlot.tsx';
+import { isUnknown, readable } from '../../../base/blocks/preview.ts';
+import { contributionSlotOf } from '../../../base/blocks/kinds/merge/block.ts';
 
 const WORDS = {
   counter: {

@@ -1,15 +1,20 @@
 /** The setting *Only new items* in the panel of *For each*. */
 import { Link } from 'wouter';
-import { LimitRow } from '../../../../author/block-panels/LimitRow.tsx';
-import type { PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { Check, Hint, LabelledRow, PanelNotice } from '../../../../author/panel-parts/parts.tsx';
-import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
-import { keysAddress } from '../../../address/addresses.ts';
-import { isFieldChip } from '../../../document/form-values.ts';
-import { Button } from '../../../ui/Button.tsx';
-import { hasUnknown } from '../../preview.ts';
-import { NEW_ITEMS_DEFAULT, NEW_ITEMS_MAX, withOnlyNew, withoutOnlyNew } from './only-new.ts';
-import { idAt } from './run.ts';
+import { LimitRow } from '../LimitRow.tsx';
+import type { PanelProps } from '../FormBody.tsx';
+import { Check, Hint, LabelledRow, PanelNotice } from '../../panel-parts/parts.tsx';
+import { FormSlot } from '../../slots/FormSlot.tsx';
+import { keysAddress } from '../../../base/address/addresses.ts';
+import { isFieldChip } from '../../../base/document/form-values.ts';
+import { Button } from '../../../base/ui/Button.tsx';
+import { hasUnknown } from '../../../base/blocks/preview.ts';
+import {
+  NEW_ITEMS_DEFAULT,
+  NEW_ITEMS_MAX,
+  withOnlyNew,
+  withoutOnlyNew,
+} from '../../../base/blocks/kinds/each/only-new.ts';
+import { idAt } from '../../../base/blocks/kinds/each/run.ts';
 
 export function OnlyNewRows({ card, form, preview, edit }: PanelProps<'each'>) {
   const { onlyNew, by, keyBy } = form;

@@ -1,12 +1,12 @@
 /** The panel of *Add to a number*. */
-import { Hint, LabelledRow } from '../../../../author/panel-parts/parts.tsx';
-import { useCardFields } from '../../../../author/slots/card-fields.ts';
-import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
-import type { FormValue } from '../../../document/form-values.ts';
-import { Pieces } from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { jsonPieces, operandPieces } from '../../../../author/block-panels/tinting.ts';
+import { Hint, LabelledRow } from '../../panel-parts/parts.tsx';
+import { useCardFields } from '../../slots/card-fields.ts';
+import { FormSlot } from '../../slots/FormSlot.tsx';
+import type { FormValue } from '../../../base/document/form-values.ts';
+import { Pieces } from '../PreviewLines.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { jsonPieces, operandPieces } from '../tinting.ts';
 
 export function AddPanel(props: PanelProps<'add'>) {
   const { card, form, shown, preview, note, edit } = props;

@@ -1,9 +1,9 @@
 /** The panel of *If*. */
-import { Hint } from '../../../../author/panel-parts/parts.tsx';
-import { ConditionRows } from '../../../../author/block-panels/ConditionRows.tsx';
-import { TestedLines } from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
+import { Hint } from '../../panel-parts/parts.tsx';
+import { ConditionRows } from '../ConditionRows.tsx';
+import { TestedLines } from '../PreviewLines.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
 
 function verdictOf(result: unknown): string {
   const ok =

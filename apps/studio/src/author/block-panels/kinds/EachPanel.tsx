@@ -1,39 +1,34 @@
 /** The panel of *For each*. */
 import { FLOW_LIMITS } from '@stormglass/core';
 import { Fragment } from 'react';
-import type { Card } from '../../drawing.ts';
-import { isFieldChip } from '../../../document/form-values.ts';
-import { namesText } from '../../../text/phrases.ts';
-import { showItem } from '../../../../author/example/example-store.ts';
-import { type CardPreview, type ItemPreview, memberAt, readable } from '../../preview.ts';
-import { stayingOf } from '../../../../author/example/shown-item.ts';
-import { countError, countOf } from '../../../../author/flow-forms/port-form.ts';
-import { changeOptions } from '../../../../author/panel/change-options.ts';
-import { FailsRow, MoreRow } from '../../../../author/panel/CommonRows.tsx';
-import { LiveField } from '../../../../author/panel-parts/LiveField.tsx';
+import type { Card } from '../../../base/blocks/drawing.ts';
+import { isFieldChip } from '../../../base/document/form-values.ts';
+import { namesText } from '../../../base/text/phrases.ts';
+import { showItem } from '../../example/example-store.ts';
 import {
-  Fold,
-  Hint,
-  LabelledRow,
-  PanelNotice,
-  Segments,
-} from '../../../../author/panel-parts/parts.tsx';
-import { FormSlot } from '../../../../author/slots/FormSlot.tsx';
-import { ConditionRows } from '../../../../author/block-panels/ConditionRows.tsx';
-import {
-  OperationLines,
-  Pieces,
-  TestedLines,
-} from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot, Problem } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { canKeyItems } from '../../../../author/drawing/code-updates.ts';
-import { useSketch } from '../../../../author/drawing/use-drawing.ts';
-import { needsTurns } from '../../../document/box-nodes.ts';
-import { useNodeRun } from '../../../document/use-node-run.ts';
+  type CardPreview,
+  type ItemPreview,
+  memberAt,
+  readable,
+} from '../../../base/blocks/preview.ts';
+import { stayingOf } from '../../example/shown-item.ts';
+import { countError, countOf } from '../../flow-forms/port-form.ts';
+import { changeOptions } from '../../panel/change-options.ts';
+import { FailsRow, MoreRow } from '../../panel/CommonRows.tsx';
+import { LiveField } from '../../panel-parts/LiveField.tsx';
+import { Fold, Hint, LabelledRow, PanelNotice, Segments } from '../../panel-parts/parts.tsx';
+import { FormSlot } from '../../slots/FormSlot.tsx';
+import { ConditionRows } from '../ConditionRows.tsx';
+import { OperationLines, Pieces, TestedLines } from '../PreviewLines.tsx';
+import { ExampleFoot, Problem } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { canKeyItems } from '../../drawing/code-updates.ts';
+import { useSketch } from '../../drawing/use-drawing.ts';
+import { needsTurns } from '../../../base/document/box-nodes.ts';
+import { useNodeRun } from '../../../base/document/use-node-run.ts';
 import { ItemTable } from './ItemTable.tsx';
 import { OnlyNewRows } from './OnlyNewRows.tsx';
-import { jsonPieces } from '../../../../author/block-panels/tinting.ts';
+import { jsonPieces } from '../tinting.ts';
 
 const VERBS: Readonly<Partial<Record<string, string>>> = {
   request: 'send',

@@ -1,11 +1,11 @@
 /** The panel of *Make a value*. */
-import { LiveField } from '../../../../author/panel-parts/LiveField.tsx';
-import { LabelledRow } from '../../../../author/panel-parts/parts.tsx';
-import { Pieces } from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { ValueRows } from '../../../../author/block-panels/MessageRows.tsx';
-import { jsonPieces } from '../../../../author/block-panels/tinting.ts';
+import { LiveField } from '../../panel-parts/LiveField.tsx';
+import { LabelledRow } from '../../panel-parts/parts.tsx';
+import { Pieces } from '../PreviewLines.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { ValueRows } from '../MessageRows.tsx';
+import { jsonPieces } from '../tinting.ts';
 
 export function MakePanel(props: PanelProps<'make'>) {
   const { card, form, shown, preview, note, edit } = props;

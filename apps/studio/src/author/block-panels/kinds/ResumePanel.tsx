@@ -1,20 +1,20 @@
 /** The panel of *Resume a run*. */
 import { listDags } from '@stormglass/client';
 import type { Wait } from '@stormglass/core';
-import { useBackend } from '../../../backend/backend.ts';
-import { useRequest } from '../../../backend/queries.ts';
-import { EMPTY, type FormValue, type Row, rowsValue } from '../../../document/form-values.ts';
-import { namesText } from '../../../text/phrases.ts';
-import { Select } from '../../../ui/Select.tsx';
-import { LabelledRow, PanelNotice } from '../../../../author/panel-parts/parts.tsx';
-import { type Edit, FormSlot } from '../../../../author/slots/FormSlot.tsx';
-import { isEmpty, rowsOf } from '../../../../author/drawing/row-edits.ts';
-import { memberAt } from '../../preview.ts';
-import { OperationLines } from '../../../../author/block-panels/PreviewLines.tsx';
-import { ExampleFoot } from '../../../../author/block-panels/ExampleFoot.tsx';
-import { FormBody, type PanelProps } from '../../../../author/block-panels/FormBody.tsx';
-import { ValueRows } from '../../../../author/block-panels/MessageRows.tsx';
-import { usedFieldsOf } from '../../../../author/block-panels/wait-edits.ts';
+import { useBackend } from '../../../base/backend/backend.ts';
+import { useRequest } from '../../../base/backend/queries.ts';
+import { EMPTY, type FormValue, type Row, rowsValue } from '../../../base/document/form-values.ts';
+import { namesText } from '../../../base/text/phrases.ts';
+import { Select } from '../../../base/ui/Select.tsx';
+import { LabelledRow, PanelNotice } from '../../panel-parts/parts.tsx';
+import { type Edit, FormSlot } from '../../slots/FormSlot.tsx';
+import { isEmpty, rowsOf } from '../../drawing/row-edits.ts';
+import { memberAt } from '../../../base/blocks/preview.ts';
+import { OperationLines } from '../PreviewLines.tsx';
+import { ExampleFoot } from '../ExampleFoot.tsx';
+import { FormBody, type PanelProps } from '../FormBody.tsx';
+import { ValueRows } from '../MessageRows.tsx';
+import { usedFieldsOf } from '../wait-edits.ts';
 
 const BY_FIELD = '@field';
 
