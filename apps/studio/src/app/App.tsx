@@ -64,9 +64,11 @@ const DeletedScreen = lazyComponent(
 const SettingsScreen = lazyComponent(
   async () => (await import('../operate/settings/SettingsScreen.tsx')).SettingsScreen,
 );
-const RunScreen = lazyComponent(async () => (await import('./past/RunScreen.tsx')).RunScreen);
+const RunScreen = lazyComponent(
+  async () => (await import('../inspect/run-page/RunScreen.tsx')).RunScreen,
+);
 const ReadOnlyScreen = lazyComponent(
-  async () => (await import('./past/ReadOnlyScreen.tsx')).ReadOnlyScreen,
+  async () => (await import('../inspect/run-page/ReadOnlyScreen.tsx')).ReadOnlyScreen,
 );
 const StepScreen = lazyComponent(
   async () => (await import('../inspect/step/StepScreen.tsx')).StepScreen,

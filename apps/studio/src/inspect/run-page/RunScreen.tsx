@@ -18,7 +18,7 @@ import { runLabelOf } from '../../base/text/run-label.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Menu } from '../../base/ui/Menu.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
-import { PinButton } from '../../inspect/runs/PinButton.tsx';
+import { PinButton } from '../runs/PinButton.tsx';
 import { ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
 import { RunAction } from './RunAction.tsx';
 import { MismatchCard, RunCards } from './RunCards.tsx';

@@ -18,7 +18,7 @@ import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
 import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { Suspense } from '../../base/ui/Suspense.tsx';
-import { FormRows, ItRan } from '../../inspect/inspector/ItRan.tsx';
+import { FormRows, ItRan } from '../inspector/ItRan.tsx';
 import { EditBlockLink } from './EditBlockLink.tsx';
 import panel from '../../author/panel/Panel.module.css';
 
