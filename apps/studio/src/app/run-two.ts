@@ -11,7 +11,7 @@ import type { DagInvocationBody, InvocationStatus } from '@stormglass/contract';
 import type { DagName, InvocationId, Key, WorkerId } from '@stormglass/core';
 import type { Backend } from '../base/backend/backend.ts';
 import { findMarkedRun } from '../base/backend/search-runs.ts';
-import { mergedKeyOf, type MergedRuns, mergedRunsOf } from '../base/picture/merged-runs.ts';
+import { mergedKeyOf, type MergedRuns, mergedRunsOf } from '../base/dag-picture/merged-runs.ts';
 import { hasRestarted, twoRunsNoteOf } from './two-runs-text.ts';
 
 export interface TwoRuns {

@@ -1,6 +1,6 @@
 /** The sentences that say how the two overlapping runs of the command `run-two` ended. Pure. */
 import type { InvocationStatus } from '@stormglass/contract';
-import type { MergedRuns } from '../base/picture/merged-runs.ts';
+import type { MergedRuns } from '../base/dag-picture/merged-runs.ts';
 
 export const hasRestarted = (run: InvocationStatus | undefined): boolean =>
   (run?.attempts ?? 1) > 1;

@@ -25,7 +25,7 @@ import { leadsToFault, loadEditorDraft } from './load-saving.ts';
 import { NO_FUNCTIONS, useInput } from '../base/run/form/use-input.ts';
 import type { TwoRuns } from './run-two.ts';
 import type { DraftRisk } from '../author/problems/draft-risks.ts';
-import { mergedRunsStore } from '../base/picture/merged-runs-store.ts';
+import { mergedRunsStore } from '../base/dag-picture/merged-runs-store.ts';
 
 export async function prepareDraft(backend: Backend) {
   if (await leadsToFault(backend)) return undefined;

@@ -17,8 +17,8 @@ import type {
   StageLine,
   StageMessage,
   StageTrip,
-} from '../../base/stage/stage-frame.ts';
-import { layOutStage, type StageLayout } from '../../base/stage/stage-layout.ts';
+} from '../../base/story-stage/stage-frame.ts';
+import { layOutStage, type StageLayout } from '../../base/story-stage/stage-layout.ts';
 import { previewOfCopy } from '../../teach/lab/picture/lab-floors.ts';
 import { actorsOf } from '../../teach/lab/play/actors.ts';
 import { isRead } from '../../teach/lab/play/cells.ts';

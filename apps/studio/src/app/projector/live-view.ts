@@ -1,7 +1,7 @@
 /** The places and the figures of Live on a projector. Pure. */
 import type { DagTraffic, TrafficNode } from '@stormglass/contract';
 import { readsOf, recentSecondsOf, shareText } from '../../inspect/live/figures.ts';
-import type { Sample } from '../../base/picture/trips.ts';
+import type { Sample } from '../../base/dag-picture/trips.ts';
 
 interface Graph {
   readonly nodes: readonly { readonly id: string }[];

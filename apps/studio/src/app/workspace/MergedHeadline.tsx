@@ -1,5 +1,5 @@
 /** The headline for two overlapping runs that have both merged into one key. */
-import type { MergedRuns } from '../../base/picture/merged-runs.ts';
+import type { MergedRuns } from '../../base/dag-picture/merged-runs.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { mergeExplanationOf } from '../two-runs-text.ts';
 import styles from './RunHeadline.module.css';

@@ -54,7 +54,7 @@ import { partsText } from '../../base/blocks/parts.ts';
 import { sentenceOf, sentenceOfCard } from '../../base/blocks/sentence.ts';
 import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
-import { useMergedRuns } from '../../base/picture/merged-runs-store.ts';
+import { useMergedRuns } from '../../base/dag-picture/merged-runs-store.ts';
 import { MergedHeadline } from './MergedHeadline.tsx';
 import { boxesOf, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { useShortfall } from '../../base/run/marks/use-shortfall.ts';

@@ -28,7 +28,7 @@ import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { ItRan } from '../../inspect/inspector/ItRan.tsx';
 import { RanTwice } from '../../inspect/inspector/RanTwice.tsx';
-import { mergingNodeOf, useMergedRuns } from '../../base/picture/merged-runs-store.ts';
+import { mergingNodeOf, useMergedRuns } from '../../base/dag-picture/merged-runs-store.ts';
 import { DrawnTextContext, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { Grip } from './Grip.tsx';
 import { PHONE_WIDTH, useWindowWidth } from './use-window-width.ts';

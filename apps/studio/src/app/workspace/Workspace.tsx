@@ -6,7 +6,7 @@ import { showNote, showVerdict, useInteraction } from '../../author/canvas/inter
 import { useDrawing } from '../../author/drawing/use-drawing.ts';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { clearSelection } from '../../base/document/selection-store.ts';
-import { RunPicture } from '../../base/picture/RunPicture.tsx';
+import { RunPicture } from '../../base/dag-picture/RunPicture.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { Region } from '../../base/ui/Region.tsx';

@@ -13,7 +13,7 @@ import type { DagDocument } from '../../base/document/document.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
 import { hasDraft } from '../../base/document/open-document.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
-import { mergingNodeOf, useMergedRuns } from '../../base/picture/merged-runs-store.ts';
+import { mergingNodeOf, useMergedRuns } from '../../base/dag-picture/merged-runs-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { useProblemContext } from '../problems/use-problem-context.ts';
 import { useFaults } from '../drawing/use-faults.ts';

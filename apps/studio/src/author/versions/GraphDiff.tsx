@@ -1,7 +1,7 @@
 /** Two versions of a DAG in one picture. */
 import { useMemo } from 'react';
 import { type Change, type DagChanges, edgeText } from '../../base/diff/dag-changes.ts';
-import { DagGraph } from '../../base/picture/DagGraph.tsx';
+import { DagGraph } from '../../base/dag-picture/DagGraph.tsx';
 import { isBlockNode } from '../../base/document/block-functions.ts';
 import { shownDagOf } from './shown-changes.ts';
 import styles from '../../base/diff/Diff.module.css';

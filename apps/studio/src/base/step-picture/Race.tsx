@@ -5,8 +5,8 @@ import { Fragment } from 'react';
 import type { Caption } from '../clock-glyph/vector-order.ts';
 import { Mark } from '../ui/Mark.tsx';
 import { capital } from '../text/phrases.ts';
-import { CacheCard, ComparisonCard, Figure } from './Cards.tsx';
-import { raceCaption } from './verdict.ts';
+import { CacheCard, ComparisonCard, Figure } from '../caches-and-store/Cards.tsx';
+import { raceCaption } from '../caches-and-store/verdict.ts';
 import { RunBadge } from './Tags.tsx';
 import styles from './Race.module.css';
 

@@ -1,7 +1,7 @@
 /** Shows what a merge block did in two overlapping runs, instead of its part in a single run. */
 import { Hint, PreviewFoot } from '../../author/panel-parts/parts.tsx';
-import { MergeRows } from '../../base/picture/MergeRows.tsx';
-import type { MergedRuns } from '../../base/picture/merged-runs.ts';
+import { MergeRows } from '../../base/dag-picture/MergeRows.tsx';
+import type { MergedRuns } from '../../base/dag-picture/merged-runs.ts';
 import styles from './Inspector.module.css';
 
 export function RanTwice({ merged }: { readonly merged: MergedRuns }) {

@@ -1,7 +1,7 @@
 /** A recording of Shop under traffic, played in a loop. `e2e/record-live.ts` makes it. */
 import { dagDetail, dagTraffic } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
-import { useMayMove } from '../../base/picture/Motion.tsx';
+import { useMayMove } from '../../base/dag-picture/Motion.tsx';
 import recording from './shop-recording.jsonl?raw';
 import { TrafficPicture } from './TrafficPicture.tsx';
 import { worstLossOf } from './updates.ts';

@@ -4,12 +4,12 @@
  */
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
 import type { DagNode } from '@stormglass/core';
-import { DagGraph } from '../../base/picture/DagGraph.tsx';
-import { Motion } from '../../base/picture/Motion.tsx';
-import type { NodeLook } from '../../base/picture/NodeCard.tsx';
-import { Picture } from '../../base/picture/Picture.tsx';
-import { slowestOf } from '../../base/picture/slowest.ts';
-import type { ShownDag } from '../../base/picture/use-drawing.ts';
+import { DagGraph } from '../../base/dag-picture/DagGraph.tsx';
+import { Motion } from '../../base/dag-picture/Motion.tsx';
+import type { NodeLook } from '../../base/dag-picture/NodeCard.tsx';
+import { Picture } from '../../base/dag-picture/Picture.tsx';
+import { slowestOf } from '../../base/dag-picture/slowest.ts';
+import type { ShownDag } from '../../base/dag-picture/use-drawing.ts';
 import { ReadBar } from '../../base/run/marks/ReadBar.tsx';
 import { FigureLink, HasLinks } from './FigureLink.tsx';
 import { isSampled, rateText } from './figures.ts';

@@ -2,8 +2,8 @@
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
 import { keyAddress, workerAddress } from '../../base/address/addresses.ts';
 import { coversVector, isSameVector } from '../../base/clock-glyph/vector-order.ts';
-import type { CacheCard, HeldKey, StoreTile } from '../../base/picture/floors.ts';
-import { ShortValue } from '../../base/picture/run-floors.tsx';
+import type { CacheCard, HeldKey, StoreTile } from '../../base/dag-picture/floors.ts';
+import { ShortValue } from '../../base/dag-picture/run-floors.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { isSampled, readsOf, shareText } from './figures.ts';
 import { prefixOf, storeText } from './key-versions.ts';

@@ -4,7 +4,7 @@ import { keyAddress } from '../../base/address/addresses.ts';
 import { joinGroupsOf, Lost, type NamedRow } from '../../base/clock-glyph/join-groups.tsx';
 import { captionOf } from '../../base/clock-glyph/vector-order.ts';
 import type { VersionGroup } from '../../base/clock-glyph/VersionTable.tsx';
-import { ShortValue } from '../../base/picture/run-floors.tsx';
+import { ShortValue } from '../../base/dag-picture/run-floors.tsx';
 import { RunBadge } from '../../base/step-picture/Tags.tsx';
 import { FigureLink } from './FigureLink.tsx';
 import { groupsOf } from './key-versions.ts';

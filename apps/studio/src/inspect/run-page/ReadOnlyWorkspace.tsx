@@ -9,8 +9,8 @@ import {
   useSelectedNode,
 } from '../../base/document/selection-store.ts';
 import { runStoreOf, useRun } from '../../base/backend/run-store.ts';
-import { RunPicture } from '../../base/picture/RunPicture.tsx';
-import type { ShownDag } from '../../base/picture/use-drawing.ts';
+import { RunPicture } from '../../base/dag-picture/RunPicture.tsx';
+import type { ShownDag } from '../../base/dag-picture/use-drawing.ts';
 import { PastNode } from './PastNode.tsx';
 import { RunGraph } from './RunGraph.tsx';
 import type { RunTime } from './time/run-time.ts';

@@ -11,9 +11,9 @@ import {
   selectNode,
   useSelectedNode,
 } from '../../base/document/selection-store.ts';
-import { DagGraph } from '../../base/picture/DagGraph.tsx';
-import { slowestOf } from '../../base/picture/slowest.ts';
-import type { ShownDag } from '../../base/picture/use-drawing.ts';
+import { DagGraph } from '../../base/dag-picture/DagGraph.tsx';
+import { slowestOf } from '../../base/dag-picture/slowest.ts';
+import type { ShownDag } from '../../base/dag-picture/use-drawing.ts';
 import { carriedText } from '../../base/run/marks/carried-versions.ts';
 import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
 import { boxesOf } from '../../base/blocks/drawn-names.ts';

@@ -2,9 +2,9 @@
 import { type Moment, type NodeRun, RunCursor } from '@stormglass/contract';
 import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
 import { useMemo, useState } from 'react';
-import { DagGraph } from '../../base/picture/DagGraph.tsx';
-import type { NodeLook } from '../../base/picture/NodeCard.tsx';
-import type { ShownDag } from '../../base/picture/use-drawing.ts';
+import { DagGraph } from '../../base/dag-picture/DagGraph.tsx';
+import type { NodeLook } from '../../base/dag-picture/NodeCard.tsx';
+import type { ShownDag } from '../../base/dag-picture/use-drawing.ts';
 import { AccessVersions } from '../../base/run/marks/AccessVersions.tsx';
 import { ownOrEarlier } from '../../base/run/marks/committed-nodes.ts';
 import { Mark } from '../../base/ui/Mark.tsx';

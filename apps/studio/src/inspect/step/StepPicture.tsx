@@ -5,12 +5,17 @@ import { Link } from 'wouter';
 import { keyAddress } from '../../base/address/addresses.ts';
 import { type Comparison, Lost, type NamedRow } from '../../base/clock-glyph/join-groups.tsx';
 import { isSameVector, joinOf } from '../../base/clock-glyph/vector-order.ts';
-import { CacheCard, ComparisonCard, Figure, StoreTile } from '../../base/step-picture/Cards.tsx';
-import { excerptOf } from '../../base/step-picture/excerpt.ts';
-import { Floors, Nothing } from '../../base/step-picture/Floors.tsx';
-import type { Pipe } from '../../base/step-picture/Pipes.tsx';
+import {
+  CacheCard,
+  ComparisonCard,
+  Figure,
+  StoreTile,
+} from '../../base/caches-and-store/Cards.tsx';
+import { excerptOf } from '../../base/caches-and-store/excerpt.ts';
+import { Floors, Nothing } from '../../base/caches-and-store/Floors.tsx';
+import type { Pipe } from '../../base/caches-and-store/Pipes.tsx';
 import { RunBadge } from '../../base/step-picture/Tags.tsx';
-import { raceCaption, staleCaption } from '../../base/step-picture/verdict.ts';
+import { raceCaption, staleCaption } from '../../base/caches-and-store/verdict.ts';
 import type { Contrast, Floors as KeyFloors, Held } from './floors.ts';
 import { markOnTrack } from './views.tsx';
 import { isRuled } from './session/session-at.ts';

@@ -12,7 +12,7 @@ import type {
 import { useEffect, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { recallAside } from '../../base/class/aside-memory.ts';
-import type { ShownDag } from '../../base/picture/use-drawing.ts';
+import type { ShownDag } from '../../base/dag-picture/use-drawing.ts';
 
 /** The DAG and the functions as they ran. */
 export interface Graph extends ShownDag {

@@ -12,7 +12,7 @@ import { openPanel } from '../../../base/document/panel-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
 import { selectionStore } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
-import { mergingNodeOf, useMergedRuns } from '../../../base/picture/merged-runs-store.ts';
+import { mergingNodeOf, useMergedRuns } from '../../../base/dag-picture/merged-runs-store.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
 import { pointedStore } from '../../example/pointed-store.ts';
 import { readable } from '../../../base/blocks/preview.ts';
@@ -39,7 +39,7 @@ const LoopIcon = lookOfKind('each').icon;
 
 const useRunBody = deferredModule(() => import('../../../base/run/marks/NodeRunBody.tsx'));
 
-const useMergeRows = deferredModule(() => import('../../../base/picture/MergeRows.tsx'));
+const useMergeRows = deferredModule(() => import('../../../base/dag-picture/MergeRows.tsx'));
 
 interface PartProps {
   readonly card: Card;

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useRun } from '../../../base/backend/run-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
-import { wayDown } from '../../../base/picture/way-down.ts';
+import { wayDown } from '../../../base/dag-picture/way-down.ts';
 import { outerCards, type Scene } from '../scene.ts';
 import { canvasElement } from '../viewport.ts';
 import styles from './LineView.module.css';

@@ -17,7 +17,7 @@ import {
   type StepFacts,
 } from './differences.ts';
 import { cardsOf, replacedCards, timestampOf, type ValueCard, writesOf } from './value-cards.ts';
-import { differenceOf } from '../../../base/step-picture/excerpt.ts';
+import { differenceOf } from '../../../base/caches-and-store/excerpt.ts';
 
 export interface PaneContent {
   /** The large words: the value, "2 values", "restarts". */

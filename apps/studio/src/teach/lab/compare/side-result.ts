@@ -1,6 +1,6 @@
 /** The result of a step's run at one of two levels, for the top of its picture. Pure. */
 import { dagOfRun, type Experiment, playedRuns, type PlayResult } from '@stormglass/contract/lab';
-import { differenceOf } from '../../../base/step-picture/excerpt.ts';
+import { differenceOf } from '../../../base/caches-and-store/excerpt.ts';
 import { letterOf } from '../play/actors.ts';
 import { defaultRun } from '../play/play-timeline.ts';
 

@@ -2,9 +2,9 @@
 import type { Experiment } from '@stormglass/contract/lab';
 import { type ConsistencyLevel, canonicalJson, type Result } from '@stormglass/core';
 import { type ReactNode, useState } from 'react';
-import { StoreTile } from '../../../base/step-picture/Cards.tsx';
+import { StoreTile } from '../../../base/caches-and-store/Cards.tsx';
 import { CodePane } from '../../../base/step-picture/CodePane.tsx';
-import { Ending, Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
+import { Ending, Floors, Nothing } from '../../../base/caches-and-store/Floors.tsx';
 import { type Stack, Stacks, UpdateCards } from '../../../base/step-picture/Race.tsx';
 import { countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';

@@ -4,12 +4,17 @@ import { formatMove } from '@stormglass/contract/lab';
 import { Ellipsis } from 'lucide-react';
 import { Fragment, type ReactNode, useMemo, useState } from 'react';
 import type { Comparison } from '../../../base/clock-glyph/join-groups.tsx';
-import { CacheCard, ComparisonCard, Figure, StoreTile } from '../../../base/step-picture/Cards.tsx';
-import { excerptOf } from '../../../base/step-picture/excerpt.ts';
-import { Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
-import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
+import {
+  CacheCard,
+  ComparisonCard,
+  Figure,
+  StoreTile,
+} from '../../../base/caches-and-store/Cards.tsx';
+import { excerptOf } from '../../../base/caches-and-store/excerpt.ts';
+import { Floors, Nothing } from '../../../base/caches-and-store/Floors.tsx';
+import type { Pipe } from '../../../base/caches-and-store/Pipes.tsx';
 import { RunBadge, StateTag } from '../../../base/step-picture/Tags.tsx';
-import { raceCaption, staleCaption } from '../../../base/step-picture/verdict.ts';
+import { raceCaption, staleCaption } from '../../../base/caches-and-store/verdict.ts';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import { type Actor, actorsOf, isWaiting, unfoldedOf } from '../play/actors.ts';

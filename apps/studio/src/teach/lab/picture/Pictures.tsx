@@ -1,7 +1,7 @@
 /** The shown step at its level, or at two levels with what each makes of it. */
 import type { PlayResult } from '@stormglass/contract/lab';
 import type { ReactNode } from 'react';
-import { Ending } from '../../../base/step-picture/Floors.tsx';
+import { Ending } from '../../../base/caches-and-store/Floors.tsx';
 import { bytesText, countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import type { Moves } from '../../../inspect/step/moves.ts';

@@ -6,7 +6,7 @@ import { playExperiment } from '@stormglass/lab';
 import { createElement } from 'react';
 import { expect, test } from 'vitest';
 import { checkDrawing } from '../../../base/clock-glyph/testkit/check-drawing.ts';
-import { ComparisonCard } from '../../../base/step-picture/Cards.tsx';
+import { ComparisonCard } from '../../../base/caches-and-store/Cards.tsx';
 import { labExamples } from '../start/examples.ts';
 import { floorsOf } from './lab-floors.ts';
 import { tableOf } from './LabPicture.tsx';

@@ -1,9 +1,9 @@
 /** A round in the shared picture: the shop's lines, two writes of the chosen stack, and all stacks. */
 import type { RoundState, Tap } from '@stormglass/contract';
 import { Mark } from '../../../base/ui/Mark.tsx';
-import { CacheCard } from '../../../base/step-picture/Cards.tsx';
+import { CacheCard } from '../../../base/caches-and-store/Cards.tsx';
 import { CodePane } from '../../../base/step-picture/CodePane.tsx';
-import { Floors, Nothing } from '../../../base/step-picture/Floors.tsx';
+import { Floors, Nothing } from '../../../base/caches-and-store/Floors.tsx';
 import { Stacks, UpdateCards } from '../../../base/step-picture/Race.tsx';
 import { fittingOf, type Stack } from './stack-layout.ts';
 import { Traveller } from './Traveller.tsx';

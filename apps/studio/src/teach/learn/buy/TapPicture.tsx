@@ -2,9 +2,9 @@
 import type { RoundState, Tap } from '@stormglass/contract';
 import { FittedVector } from '../../../base/clock-glyph/FittedVector.tsx';
 import { Mark } from '../../../base/ui/Mark.tsx';
-import { StoreTile } from '../../../base/step-picture/Cards.tsx';
-import { Floors } from '../../../base/step-picture/Floors.tsx';
-import type { Pipe } from '../../../base/step-picture/Pipes.tsx';
+import { StoreTile } from '../../../base/caches-and-store/Cards.tsx';
+import { Floors } from '../../../base/caches-and-store/Floors.tsx';
+import type { Pipe } from '../../../base/caches-and-store/Pipes.tsx';
 import { UpdateCards, writeOf } from '../../../base/step-picture/Race.tsx';
 import { AnnotationTag, RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { updateOf } from './updates.ts';

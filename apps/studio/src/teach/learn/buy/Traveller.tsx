@@ -2,7 +2,7 @@
 import type { Tap } from '@stormglass/contract';
 import { useEffect, useRef, useState } from 'react';
 import { Mark } from '../../../base/ui/Mark.tsx';
-import { type Edges, edgesOf } from '../../../base/step-picture/Pipes.tsx';
+import { type Edges, edgesOf } from '../../../base/caches-and-store/Pipes.tsx';
 import { stackIdOf } from './stack-layout.ts';
 import { nameOf } from './updates.ts';
 import { TRIP_MS } from './use-replay.ts';

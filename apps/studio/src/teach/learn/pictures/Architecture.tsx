@@ -9,7 +9,7 @@ import {
 } from '@stormglass/lessons';
 import { BriefcaseBusiness } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { lookOf } from '../../../base/stage/stage-layout.ts';
+import { lookOf } from '../../../base/story-stage/stage-layout.ts';
 import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { Mark } from '../../../base/ui/Mark.tsx';
 import frame from './Frame.module.css';

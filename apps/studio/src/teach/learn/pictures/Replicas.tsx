@@ -1,7 +1,7 @@
 /** The three replicas of a key around the hash ring, with the gossip that waits, travels or has arrived. */
 import type { PlayedStory, StoryEvent } from '@stormglass/lessons';
 import type { ReactNode } from 'react';
-import { lookOf } from '../../../base/stage/stage-layout.ts';
+import { lookOf } from '../../../base/story-stage/stage-layout.ts';
 import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { replicasViewOf, type ReplicaView, type ShownCopy } from './replicas-view.ts';
 import frame from './Frame.module.css';

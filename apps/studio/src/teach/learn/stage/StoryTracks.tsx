@@ -1,5 +1,5 @@
 /** The events of a story on a track for each person. At two levels a track forks at its first difference. */
-import { lookOf } from '../../../base/stage/stage-layout.ts';
+import { lookOf } from '../../../base/story-stage/stage-layout.ts';
 import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { type Track, Tracks, type TrackStop } from '../../../base/step-picture/Tracks.tsx';
 import { levelWords } from '../../../base/text/levels.ts';

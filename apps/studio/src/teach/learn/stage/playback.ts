@@ -1,5 +1,5 @@
 /** Where a step's story rests before it plays, and how long each of its events takes. Pure. */
-import { durationMsOf, MESSAGE_MS } from '../../../base/stage/stage-frame.ts';
+import { durationMsOf, MESSAGE_MS } from '../../../base/story-stage/stage-frame.ts';
 import { isDifferent } from './rows.ts';
 import { tripOf } from './story-messages.ts';
 import type { Scene } from './scene.ts';

@@ -3,7 +3,7 @@ import { compareClocks, LWW_WRITER } from '@stormglass/core';
 import { isCounter, type PlayedStory, type StoryEvent } from '@stormglass/lessons';
 import type { Caption, NamedVersion } from '../../../base/clock-glyph/vector-order.ts';
 import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
-import { raceCaption } from '../../../base/step-picture/verdict.ts';
+import { raceCaption } from '../../../base/caches-and-store/verdict.ts';
 import { personOf, valueText } from './rows.ts';
 
 type RunEvent = Exclude<StoryEvent, { kind: 'stage' }>;

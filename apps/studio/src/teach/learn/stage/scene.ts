@@ -1,7 +1,7 @@
 /** A script as it was played at one or two levels, with its stage. */
 import type { ConsistencyLevel } from '@stormglass/core';
 import { needsStory, type PlayedStory } from '@stormglass/lessons';
-import type { StageLayout } from '../../../base/stage/stage-layout.ts';
+import type { StageLayout } from '../../../base/story-stage/stage-layout.ts';
 import { type Row, rowsOf } from './rows.ts';
 import type { Script } from './script.ts';
 import { storyLayoutOf } from './story-layout.ts';

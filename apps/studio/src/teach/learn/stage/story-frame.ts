@@ -8,7 +8,7 @@ import type {
   StageLine,
   StageMessage,
   StageTile,
-} from '../../../base/stage/stage-frame.ts';
+} from '../../../base/story-stage/stage-frame.ts';
 import type { Pieces } from '../../../base/step-picture/CodePane.tsx';
 import type { State } from '../../../base/step-picture/Tags.tsx';
 import { raceIn } from './race.ts';

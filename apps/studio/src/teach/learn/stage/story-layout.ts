@@ -1,7 +1,11 @@
 /** The fixed stage of a story, from all of its events at all levels at which it is shown. Pure. */
 import { levelTraits } from '@stormglass/core';
 import type { PlayedStory, StoryCopy } from '@stormglass/lessons';
-import { type CastCard, layOutStage, type StageLayout } from '../../../base/stage/stage-layout.ts';
+import {
+  type CastCard,
+  layOutStage,
+  type StageLayout,
+} from '../../../base/story-stage/stage-layout.ts';
 import { peopleIn } from './people.ts';
 import { raceIn } from './race.ts';
 import { personOf } from './rows.ts';

@@ -1,7 +1,7 @@
 /** The copies after each event of a story, and the messages that changed them. Pure. */
 import type { PlayedStory, StoryCopy, StoryEvent } from '@stormglass/lessons';
 import { identityOf } from '../../../base/clock-glyph/vector-columns.ts';
-import type { StageMessage, StageTrip } from '../../../base/stage/stage-frame.ts';
+import type { StageMessage, StageTrip } from '../../../base/story-stage/stage-frame.ts';
 import { personOf, valueText } from './rows.ts';
 import { cardIdOf } from './story-layout.ts';
 

@@ -1,6 +1,6 @@
 /** A stage on which nobody moves: each worker's functions and cache in a column, over the store. */
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { Pipes } from '../step-picture/Pipes.tsx';
+import { Pipes } from '../caches-and-store/Pipes.tsx';
 import {
   MESSAGE_MS,
   messageDelayMsOf,

@@ -1,7 +1,7 @@
 /** Moves the mark of a trip between a function and its cache. */
 import type { SampledEvent } from '@stormglass/contract';
 import { useEffect, useRef } from 'react';
-import { MarkPlayer } from '../picture/mark-player.ts';
+import { MarkPlayer } from '../dag-picture/mark-player.ts';
 import type { StageTrip } from './stage-frame.ts';
 
 /** The ref is for the element around the functions and caches. It has no store, so no mark goes there. */
