@@ -13,7 +13,6 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { BlockDriver } from '../drivers/block-driver.ts';
-import { idle } from '../drivers/idle.ts';
 import type { StudioDriver } from '../drivers/studio-driver.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 

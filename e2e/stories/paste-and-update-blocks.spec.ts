@@ -3,7 +3,7 @@
  * with ports are edited as functions.
  */
 import { readFileSync } from 'node:fs';
-import { getDag, getKey, putOutboundHosts, putTrigger, unwrap } from '@stormglass/client';
+import { getDag, putOutboundHosts, putTrigger, unwrap } from '@stormglass/client';
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';

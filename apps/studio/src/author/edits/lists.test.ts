@@ -11,7 +11,6 @@ import { withOnlyNew, withoutOnlyNew } from '../../base/blocks/kinds/each/only-n
 import { playEach } from '../../base/blocks/kinds/each/run.ts';
 import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
-import { faultsOf } from '../drawing/faults.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { updateLinesOf } from '../drawing/block-updates.ts';
 import { OLDER_SOURCES } from '../library/testkit/recorded-blocks.ts';

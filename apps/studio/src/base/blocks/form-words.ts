@@ -20,7 +20,7 @@ import {
 } from '../document/forms.ts';
 import { countText } from '../text/format-amount.ts';
 import { zonePlaceOf } from '../text/time-text.ts';
-import { type FormWords, saying, type Wording } from './wording.ts';
+import { saying, type Wording } from './wording.ts';
 import { type Look, LOOKS } from './looks.ts';
 import {
   code,
