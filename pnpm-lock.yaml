@@ -482,6 +482,9 @@ importers:
       '@stormglass/lessons':
         specifier: workspace:*
         version: link:../../packages/lessons
+      '@stormglass/migrations':
+        specifier: workspace:*
+        version: link:../../packages/migrations
       '@stormglass/node':
         specifier: workspace:*
         version: link:../../packages/node
@@ -594,6 +597,9 @@ importers:
       '@stormglass/lessons':
         specifier: workspace:*
         version: link:../../packages/lessons
+      '@stormglass/migrations':
+        specifier: workspace:*
+        version: link:../../packages/migrations
       '@tanstack/react-query':
         specifier: 'catalog:'
         version: 5.108.9(@types/react@19.3.0)(react@19.3.1)
@@ -820,6 +826,9 @@ importers:
       '@stormglass/core':
         specifier: workspace:*
         version: link:../core
+      '@stormglass/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../runtime
@@ -960,6 +969,9 @@ importers:
       '@stormglass/functions':
         specifier: workspace:*
         version: link:../functions
+      '@stormglass/migrations':
+        specifier: workspace:*
+        version: link:../migrations
       '@stormglass/runtime':
         specifier: workspace:*
         version: link:../runtime

@@ -157,6 +157,8 @@ async function storedKeys(client: RoamingClient) {
   return { invocation: run.body.invocation, keys: await Promise.all(details) };
 }
 
+const listAt = (path: string) => ({ dag: 'list', http: { method: 'GET', path, auth: 'none' } });
+
 test('machines of the last release are replaced one by one, and refused once the upgrade has ended', async () => {
   test.skip(...withoutPostgres);
   test.skip(...withoutLastRelease());
@@ -174,6 +176,9 @@ test('machines of the last release are replaced one by one, and refused once the
   await cluster.whenSettled();
   await cluster.api().putFunction('segment', COUNT);
   await cluster.api().putDag('order', ORDER);
+  await cluster.api().putFunction('page', 'export default (page = 1) => page');
+  await cluster.api().putDag('list', { nodes: [{ id: 'list', function: 'page' }] });
+  await cluster.api().http.send('PUT', '/api/v1/triggers/list', listAt('/list'));
   const load = await CountingLoad.start(cluster.roaming());
   const orders = new Orders(cluster.roaming());
   await orders.begin();
@@ -211,9 +216,18 @@ test('machines of the last release are replaced one by one, and refused once the
   expect(saved.status).toBe(201);
   const example = await cluster.api().http.send('POST', '/api/v1/examples/composition/install', {});
   expect(example.body).toEqual({ dag: expect.any(String) });
-  const inEdition = { source: COUNT, edition: 2027 };
+  const onlyFailed = { function: 'limited', failure: { status: 'failed' }, enabled: false };
   const { http: ofNewer } = cluster.api(cluster.machines.indexOf(second!));
-  expect((await ofNewer.send('PUT', '/api/v1/functions/released', inEdition)).status).toBe(201);
+  expect((await ofNewer.send('PUT', '/api/v1/triggers/failed', onlyFailed)).status).toBe(503);
+  await test.step('a newer controller gives the older machine triggers that it reads', async () => {
+    await ofNewer.send('PUT', '/api/v1/triggers/new-list', listAt('/new-list'));
+    for (const machine of [first, second!]) {
+      const { http } = cluster.api(cluster.machines.indexOf(machine));
+      const pageOf = async (name: string) =>
+        (await fetch(`${(await http.get(`/api/v1/triggers/${name}`)).body.url}?page=3`)).text();
+      expect([await pageOf('list'), await pageOf('new-list')]).toEqual(['3', '1']);
+    }
+  });
   const nodes = [{ id: 'a', function: 'limited' }];
   for (const [path, body] of [
     ['functions/own-keys', { source: COUNT, idempotencyKeys: 'own' }],
@@ -239,10 +253,7 @@ test('machines of the last release are replaced one by one, and refused once the
     expect(await upgrade()).toBeUndefined();
     expect(await commitAt(first)).not.toHaveProperty('detail');
     const { http } = cluster.api(cluster.machines.indexOf(first));
-    expect((await http.send('PUT', '/api/v1/functions/new', inEdition)).body).toHaveProperty(
-      'edition',
-      2027,
-    );
+    expect((await http.send('PUT', '/api/v1/triggers/failed', onlyFailed)).status).toBe(201);
     await orders.finish(cluster.api(cluster.machines.indexOf(first)));
     await triggers.check({ isIdle: true });
     expect(await storedKeys(cluster.roaming())).toEqual(stored);

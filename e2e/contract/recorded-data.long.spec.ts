@@ -12,7 +12,8 @@ import { expect, test } from '../fixtures/contract-fixture.ts';
 import { flipBit } from '../fixtures/data-files.ts';
 import type { ServerProcess } from '../drivers/server-process.ts';
 import { findRuns, read } from './history-requests.ts';
-import { keepsItsEdition } from './recorded-editions.ts';
+import { bundleKeepsItsDefaults, hasSafeDefaults, keepsItsDefaults } from './recorded-defaults.ts';
+import { keepsItsProject } from './recorded-project.ts';
 import {
   stopEngine,
   testRecorded,
@@ -28,6 +29,17 @@ import { SHOP_SETTINGS, shopContinues } from './recorded-shop.ts';
 const BACKUP_MAIN = join(import.meta.dirname, '../../apps/server/src/commands/backup-main.ts');
 
 test.afterAll(stopEngine);
+
+/** Replaces the server's data with the file `backup` of its recording. */
+async function restoreRecordedBackup(server: ServerProcess): Promise<void> {
+  const { dataDir } = server;
+  await server.stop();
+  execFileSync(process.execPath, [BACKUP_MAIN, 'restore', join(dataDir, 'backup')], {
+    env: { DATA_DIR: dataDir },
+    stdio: 'pipe',
+  });
+  await server.start();
+}
 
 testRecorded(
   'format 1: an accepted invocation moves into the history once, with its original graph',
@@ -210,14 +222,8 @@ testRecorded('format 6: a token with an era and the tags continue', 6, continueF
 
 test('format 6: they also continue from a backup', () =>
   withFolder(6, async (api, server) => {
-    const { dataDir } = server;
     await continueFromFormat6(api, server);
-    await server.stop();
-    execFileSync(process.execPath, [BACKUP_MAIN, 'restore', join(dataDir, 'backup')], {
-      env: { DATA_DIR: dataDir },
-      stdio: 'pipe',
-    });
-    await server.start();
+    await restoreRecordedBackup(server);
     await continueFromFormat6(api, server);
   }));
 
@@ -572,8 +578,8 @@ testRecordedEngine('format 15: the same in an engine', 15, isAllOfFormat15);
 testRecorded('format 16: a shop with work in progress continues', 16, shopContinues, SHOP_SETTINGS);
 testRecordedEngine('format 16: the same in an engine', 16, shopContinues, SHOP_SETTINGS);
 
-testRecorded('format 17: a project keeps its edition', 17, keepsItsEdition);
-testRecordedEngine('format 17: the same in an engine', 17, keepsItsEdition);
+testRecorded('format 17: a project keeps its settings', 17, keepsItsProject);
+testRecordedEngine('format 17: the same in an engine', 17, keepsItsProject);
 
 testRecorded('format 18: runs keep their names and their early values', 18, keepsItsNames);
 testRecordedEngine('format 18: the same in an engine', 18, keepsItsNames);
@@ -586,3 +592,17 @@ testRecordedEngine('format 18: those three in an engine', '18-lectures', keepsIt
 
 testRecorded('format 19: retries and redeliveries stay the same work', 19, keepsItsDeliveries);
 testRecordedEngine('format 19: the same in an engine', 19, keepsItsDeliveries);
+
+testRecorded('format 19: definitions keep their defaults', '19-defaults', keepsItsDefaults);
+testRecordedEngine('format 19: those defaults in an engine', '19-defaults', keepsItsDefaults);
+
+test('format 19: those defaults in a backup', () =>
+  withFolder('19-defaults', async (api, server) => {
+    await restoreRecordedBackup(server);
+    await keepsItsDefaults(api);
+  }));
+
+test('format 19: those defaults in a bundle', () => withFolder(1, bundleKeepsItsDefaults));
+
+testRecorded('format 20: definitions state their settings', 20, hasSafeDefaults);
+testRecordedEngine('format 20: the same in an engine', 20, hasSafeDefaults);

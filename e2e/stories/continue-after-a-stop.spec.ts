@@ -35,7 +35,7 @@ test('a stopped run shows both requests, and a person can let it continue', asyn
   const send = (method: string, path: string, body: object, headers = {}) =>
     api.http.send<{ invocation: string }>(method, `/api/v1/${path}`, body, headers);
   await send('PUT', 'outbound-hosts', { hosts: [host] });
-  await send('PUT', 'functions/job', { source: JOB, edition: 2027, timeoutMs: 60_000 });
+  await send('PUT', 'functions/job', { source: JOB, timeoutMs: 60_000 });
   await api.putFunction(
     'bill',
     `export default async (customer, cloud) => (await fetch('http://${host}/payments', {

@@ -44,7 +44,7 @@ test('a webhook saves, asks and charges, without a line of code', async ({ api, 
   const odd = 'a"/\nb';
   expect((await order({ id: odd, total: 40 })).status).toBe(200);
   expect((await order({ total: 40 })).status).toBe(400);
-  // The endpoint has the edition, so these ports of the blocks are closed.
+  // These ports of the blocks are closed.
   const ports = {
     form: { block: 'put', key: 'other', value: 1 },
     from1: { id: 'other', total: 1 },

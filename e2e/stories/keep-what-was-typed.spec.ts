@@ -62,7 +62,7 @@ async function endpointOf(api: ApiDriver, name: string): Promise<string> {
 
 async function serve(api: ApiDriver, dag: string): Promise<string> {
   const http = { method: 'POST', path: `/${dag}`, auth: 'none' } as const;
-  return (await unwrap(putTrigger(api.client, dag, { dag, edition: 2027, http }))).url ?? '';
+  return (await unwrap(putTrigger(api.client, dag, { dag, http }))).url ?? '';
 }
 
 const post = (url: string, body: object | string) =>

@@ -83,9 +83,7 @@ test('a pasted command keeps its data, and loses its token and its fixed key', a
   await studio.confirmPublish();
   await studio.expectSaved();
 
-  const { url = '' } = await unwrap(
-    putTrigger(api.client, 'hook', { dag: 'chat', edition: 2027, http: HTTP }),
-  );
+  const { url = '' } = await unwrap(putTrigger(api.client, 'hook', { dag: 'chat', http: HTTP }));
   for (const response of [await post(url, {}), await post(url, {})])
     expect([response.status, await response.json()]).toEqual([
       200,
@@ -131,9 +129,7 @@ test('stored blocks with ports open as functions, whose ports can be edited', as
     edges: [{ from: 'post-order', to: 'put-order', parameter: 'fields' }],
     layout: { 'post-order': { x: 0, y: 0 }, 'put-order': { x: 400, y: 0 } },
   });
-  const { url = '' } = await unwrap(
-    putTrigger(api.client, 'hook', { dag: 'orders', edition: 2027, http: HTTP }),
-  );
+  const { url = '' } = await unwrap(putTrigger(api.client, 'hook', { dag: 'orders', http: HTTP }));
 
   await studio.openDag('orders');
   await studio.expectSaved();

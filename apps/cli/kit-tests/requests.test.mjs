@@ -22,7 +22,13 @@ const SIGN_UP = {
 };
 
 test('a request has the level and the rollbacks of its trigger', async () => {
-  const app = await open({ ...SIGN_UP, 'stormglass.json': { edition: 2027 } });
+  const app = await open({
+    ...SIGN_UP,
+    'triggers/up.json': {
+      ...SIGN_UP['triggers/up.json'],
+      http: { ...http('/up'), rollbackOn4xx: true },
+    },
+  });
   const refused = await app.request('/up', post({ email: 'a', plan: 'gold' }));
   assert.deepEqual([refused.status, await refused.text()], [400, 'No such plan.']);
   assert.equal(await app.get('email:a'), undefined);
@@ -30,14 +36,13 @@ test('a request has the level and the rollbacks of its trigger', async () => {
   assert.deepEqual([await taken.json(), await app.get('email:a')], [{ plan: 'pro' }, 'pro']);
   const { consistency, trigger } = await app.find(taken.headers.get('x-invocation-id'));
   assert.deepEqual([consistency, trigger], ['serializable', 'up']);
-  const old = await open(SIGN_UP);
-  await old.request('/up', post({ email: 'a', plan: 'gold' }));
-  assert.equal(await old.get('email:a'), 'gold');
+  const unstated = await open(SIGN_UP);
+  assert.equal((await unstated.request('/up', post({ email: 'a', plan: 'gold' }))).status, 500);
+  assert.equal(await unstated.get('email:a'), undefined);
 });
 
 test('closed ports, the path and `request` are as on a server', async () => {
   const app = await open({
-    'stormglass.json': { edition: 2027 },
     'functions/price.js': `export default (item, cents, request) =>
       ({ item, cents, query: request.query, body: request.body, tag: request.headers['x-tag'] })`,
     'dags/buy.json': { nodes: [{ id: 'price', function: 'price', arguments: { cents: 900 } }] },

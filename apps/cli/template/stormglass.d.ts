@@ -57,7 +57,8 @@ interface Cloud {
   put(key: string, value: Cloud.Value, options?: { ttlMs?: number }): Promise<void>;
   /**
    * Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the
-   * commit, the run starts again. With keepTtl the new value expires when the old one would have.
+   * commit, the run starts again. The new value expires when the old one would have, unless you pass
+   * ttlMs, or keepTtl: false.
    * @example await cloud.update('visits', (count = 0) => count + 1)
    */
   update<T = Cloud.Value>(

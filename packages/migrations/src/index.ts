@@ -7,3 +7,16 @@ export { migrateConcern, migrateMark, migrateSavedAnswer } from './runs/marks.ts
 export { migrateFinding, migrateKeptRequest, migrateKeyedRequests } from './runs/keyed-requests.ts';
 export { migrateFetchOutcome, migrateLoggedRequest } from './runs/deliveries.ts';
 export { migrateBatchIntent, migrateCommitRecord } from './storage/unfinished-changes.ts';
+export { migrateBrowserDraft } from './definitions/browser-drafts.ts';
+export {
+  adviceOnRemovedField,
+  migrateBody,
+  migrateBundle,
+  migrateExperiment,
+  migrateInvocation,
+} from './definitions/sent-definitions.ts';
+export {
+  migrateDefinition,
+  migrateResponseRule,
+  migrateTrigger,
+} from './definitions/stored-definitions.ts';

@@ -85,7 +85,7 @@ const COMMON_OPTIONS = {
 const COMMANDS = {
   new: {
     operands: 'FOLDER',
-    summary: 'start a project, with the safe defaults of the newest edition',
+    summary: 'start a project',
     details: `Writes a function, a test for \`node --test\`, types, settings, and notes for coding
 assistants. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
@@ -93,7 +93,7 @@ assistants. It needs no server.`,
   init: {
     operands: '[FOLDER]',
     summary: 'give a folder of functions its types and its test kit',
-    details: `Adds the missing files that \`new\` would write, except the edition and the notes. It overwrites
+    details: `Adds the missing files that \`new\` would write, except the notes. It overwrites
 only stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
   },
@@ -134,7 +134,7 @@ FOLDER is the current one by default:
   indexes/NAME.json   an index, {"prefix", "fields"}; the deploy waits until it is built
   package.json        npm packages; their versions come from the lock file
   requirements.txt    Python packages; or pyproject.toml
-  stormglass.json     {"project", "edition", "env": {…}, "environments": {NAME: {"url", "env"}},
+  stormglass.json     {"project", "env": {…}, "environments": {NAME: {"url", "env"}},
                        "functions": {NAME: {"timeoutMs", "memoryMb", "objective", "onFailure",
                         "limits", "env", "needs", "export", "form"}}}
 

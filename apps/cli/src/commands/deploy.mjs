@@ -36,7 +36,6 @@ const FILES_NAMED_MAX = 20;
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
- * @typedef {import('../folder/python-files.mjs').SavedPackages} SavedPackages
  */
 
 /**
@@ -102,7 +101,7 @@ async function checkPrune(call, reader, { missedDefinitions, text }) {
 /**
  * @param {CommandCall} call
  * @param {string} name
- * @returns {Promise<SavedPackages & { language?: string, files?: object, blobs?: object }>} empty if the
+ * @returns {Promise<{ language?: string, files?: object, blobs?: object }>} empty if the
  *   server has none
  */
 async function savedFunction({ server }, name) {
@@ -121,19 +120,6 @@ async function savedFunction({ server }, name) {
  * @param {string} name
  */
 const hasInPython = async (call, name) => (await savedFunction(call, name)).language === 'python';
-
-/**
- * A project file that cannot be used must not take from a function the packages that it runs with.
- *
- * @param {CommandCall} call
- * @param {FolderBundle} bundle
- */
-async function keepSavedPackages(call, bundle) {
-  for (const name of bundle.unusedProjects.keys()) {
-    const saved = await savedFunction(call, name);
-    bundle.keepPackages(name, saved.language === 'python' ? saved : {});
-  }
-}
 
 /**
  * @param {readonly string[]} names
@@ -166,8 +152,7 @@ async function tellOfNewData(call, { unnamedData }) {
 }
 
 /**
- * Deploys the bundle, without the Python files that turn out to be helpers, and without the packages of a
- * project file that the server cannot install.
+ * Deploys the bundle, without the Python files that turn out to be helpers.
  *
  * @param {CommandCall} call
  * @param {FolderReader} reader
@@ -180,10 +165,6 @@ async function send(call, reader, bundle) {
     return await postDeploy(call, bundle.text, reader);
   } catch (error) {
     const { exitCode, problem } = failureOf(error);
-    if (exitCode === EXIT_CODES.refused && bundle.setProjectAside(problem)) {
-      await keepSavedPackages(call, bundle);
-      return send(call, reader, bundle);
-    }
     const { function: name = '' } = problem;
     const mayGo = exitCode === EXIT_CODES.refused && bundle.mayBeHelper(name);
     if (!mayGo || (await hasInPython(call, name)) || !bundle.leaveOut(problem)) throw error;
@@ -242,7 +223,6 @@ async function deployOnce(call, reader, earlierRemarks) {
   const ofEnvironment = checkEnvironment(call, reader);
   bundle.checkDeclarations({ withPackages: true });
   for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
-  await keepSavedPackages(call, bundle);
   await tellOfNewData(call, bundle);
   await sendBlobs(call, bundle);
   /** @param {readonly string[]} sentences */
@@ -253,9 +233,6 @@ async function deployOnce(call, reader, earlierRemarks) {
   const answer = await send(call, reader, bundle).catch(async (error) => {
     const { exitCode, problem } = failureOf(error);
     if (exitCode !== EXIT_CODES.refused) throw error;
-    const lacksModule = /^(?:ModuleNotFound|Import)Error$/u.test(problem.error?.name ?? '');
-    const cause = lacksModule ? bundle.unusedProjects.get(problem.function ?? '') : undefined;
-    if (cause !== undefined) throw cause;
     // A file that was passed over may be what the refusal misses.
     if (!options.watch) await remarkNew(remarksOnFolder(bundle));
     throw new CommandFailure(exitCode, bundle.locate(problem));

@@ -13,7 +13,6 @@ import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { entryPathsOf, LISTS, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
 import { projectNameOf } from '../folder/project-name.mjs';
-import { EDITIONS } from '../folder/settings.mjs';
 import { unreachable, wrongUsage } from '../base/command-failure.mjs';
 import { remark } from '../base/output.mjs';
 import { locateKit } from '../kit/locate-kit.mjs';
@@ -241,16 +240,14 @@ function notesForAssistants(python) {
 
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function newProject({ operands: [folder = '.'], options: { python = false } }) {
-  const edition = EDITIONS.at(-1);
   if (isProject(folder))
     throw wrongUsage(
-      `${folder} is already a project. To give it the edition, add "edition": ${edition} to ` +
-        `its ${SETTINGS_FILE}, and see what \`stormglass deploy --dry-run\` says.`,
+      `${folder} is already a project. \`stormglass init\` adds the files that it lacks.`,
     );
   prepareKit(folder, python);
   // Two people's folders may have one name.
   const project = `${projectNameOf(folder)}-${randomBytes(3).toString('hex')}`;
-  await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, edition, exclusive: true }));
+  await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, exclusive: true }));
   await writeIfMissing(folder, 'AGENTS.md', notesForAssistants(python));
   await fill(folder, python);
 }
@@ -263,8 +260,4 @@ export async function init({ operands: [folder = '.'], options: { python = false
   const settings = jsonFile({ project: projectNameOf(folder), exclusive: true });
   if (isNew) await writeIfMissing(folder, SETTINGS_FILE, settings);
   await fill(folder, python);
-  if (isNew)
-    await remark(
-      '\n`stormglass new FOLDER` starts a project with the safer defaults of an edition.',
-    );
 }

@@ -23,7 +23,7 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ trigger: string, id?: string, detail: string }[]} [triggerWarnings]
  * @property {{ index: string, id?: string, detail: string }[]} [indexWarnings]
  * @property {Record<string, string[]>} [closedPorts]
- * @property {{ name: string, detail: string }[]} [editionChanges]
+ * @property {{ name: string, setting: string, from?: unknown, to?: unknown }[]} [settingChanges]
  * @property {string} [project]
  * @property {{ name: string, project: string }[]} [takenOver]
  * @property {string[]} [ofOtherFolder]
@@ -75,16 +75,8 @@ const pathOnServer = ({ function: name, file }) =>
 /** @param {{ id?: string, detail: string }} warning */
 const withId = ({ id, detail }) => (id === undefined ? detail : `${detail} [${id}]`);
 
-/**
- * A line for each change, with all the definitions that it concerns.
- *
- * @param {NonNullable<BundleImported['editionChanges']>} changes
- */
-const remarksOnEdition = (changes) =>
-  Array.from(new Set(changes.map(({ detail }) => detail)), (detail) => {
-    const names = changes.flatMap((change) => (change.detail === detail ? change.name : []));
-    return `${names.join(', ')}: changed by the edition: ${detail}`;
-  });
+/** @param {unknown} value */
+const settingText = (value) => (value === undefined ? '(not set)' : JSON.stringify(value));
 
 /** @param {WaitingRuns} count */
 function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
@@ -155,7 +147,6 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
     ...(answer.indexWarnings ?? []).map(
       (warning) => `indexes/${warning.index}: warning: ${withId(warning)}`,
     ),
-    ...remarksOnEdition(answer.editionChanges ?? []),
     ...(answer.project === undefined
       ? []
       : [`That was a deploy of the project ${answer.project}.`]),
@@ -232,6 +223,8 @@ export async function printOutcomes({ server, options }, answer, listsUnchanged 
   const width = Math.max(0, ...rows.map(({ name }) => name.length));
   for (const { outcome, name } of rows)
     await print(`${outcome.padEnd(10)} ${name.padEnd(width)}  ${notes.get(name) ?? ''}`.trimEnd());
+  for (const { name, setting, from, to } of answer.settingChanges ?? [])
+    await print(`${name}: ${setting} ${settingText(from)} → ${settingText(to)}`);
   if (keys?.written) await print(`written    ${counted(keys.written, 'key')}`);
   if (keys?.kept) await print(`kept       ${counted(keys.kept, 'key')} with another value`);
   if (rows.length === 0 && keys === undefined) await remark('Nothing has changed.');

@@ -242,14 +242,17 @@ export class FolderReader {
    * @param {readonly string[]} path
    * @param {readonly string[]} [fields] refuses any other
    * @returns {Record<string, unknown>}
+   * @param {readonly string[]} [unlisted] further fields that it may have, which no message suggests
    */
-  objectAt(file, path, fields) {
+  objectAt(file, path, fields, unlisted = []) {
     const name = path.at(-1);
     const { [name ?? '']: value = {} } =
       name === undefined ? { '': this.object(file) } : this.objectAt(file, path.slice(0, -1));
     if (!isObject(value))
       throw unreadable(`"${name}" must be an object: { … }.`, this.placeOf(file, path));
-    const unknown = Object.keys(value).find((field) => fields?.includes(field) === false);
+    const unknown = Object.keys(value).find(
+      (field) => fields?.includes(field) === false && !unlisted.includes(field),
+    );
     if (unknown === undefined) return value;
     const detail = `There is no field "${unknown}" here, only ${fields?.join(', ')}.`;
     throw unreadable(detail, this.placeOf(file, [...path, unknown]));

@@ -41,7 +41,7 @@ test('only functions are functions, each with the files and packages that it imp
     'stormglass.json': '{"functions": {"cart": {"timeoutMs": 5}}}',
   });
   expect(read(folder)).toEqual({
-    stormglass: 1,
+    stormglass: 2,
     indexes: [],
     functions: [
       {

@@ -2,25 +2,15 @@
 // `git check-ignore` would need git and a repository, which a folder in a container or a tarball lacks.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
-import { foldersOf, sourceOf } from './path-patterns.mjs';
+import { sourceOf } from './path-patterns.mjs';
 
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean }} Rule
- * @typedef {'plain' | 'all'} GitRules the rules that count. Plain ones are in a `.gitignore`, and are read
- *   as release 1.1.0 did: brackets that are no {@link BASIC_WILDCARDS} match themselves.
  */
-
-/**
- * A function's setting `gitRules`. A test holds it to the table of editions in core.
- *
- * @returns {GitRules}
- */
-export const gitRulesOf = (edition = 0) => (edition >= 2027 ? 'all' : 'plain');
 
 /** Git's patterns have these beyond those of stormglass.json: an escape, any character, and a class. */
 const EXTENDED_WILDCARDS = /(\\.|\?|\[[!^]?\]?(?:\[:[a-z]+:\]|\\.|[^\\\]])*\])/u;
-const BASIC_WILDCARDS = /(\\.|\?|\[[!^]?[\w.-]+\])/u;
 const CLASS_MEMBERS = /\[:(?<name>[a-z]+):\]|\\?(?<from>.)(?:-\\?(?<to>.))?/gu;
 
 /** Git's named classes have only ASCII. */
@@ -42,14 +32,10 @@ const NAMED_CLASSES = new Map([
 /** @param {string} character */
 const literal = (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`;
 
-/**
- * @param {string} sign
- * @param {GitRules} counted
- */
-function sourceOfSign(sign, counted) {
+/** @param {string} sign */
+function sourceOfSign(sign) {
   if (sign === '?') return '[^/]';
   if (!sign.startsWith('[')) return literal(sign.slice(1));
-  if (counted === 'plain') return sign.replace('[!', '[^');
   const isNegated = /^\[[!^]/u.test(sign);
   const members = Array.from(sign.slice(isNegated ? 2 : 1, -1).matchAll(CLASS_MEMBERS), (found) => {
     const { name, from = '', to = from } = found.groups ?? {};
@@ -61,34 +47,26 @@ function sourceOfSign(sign, counted) {
 
 /**
  * @param {string} line
- * @param {GitRules} counted
- * @returns {Rule[]} none for a comment, an empty line, or a plain class with a reversed range
+ * @returns {Rule[]} none for a comment or an empty line
  */
-function rulesOf(line, counted) {
+function rulesOf(line) {
   const [, negation, glob = '', slash] = /^(!?)(.*?)(\/?)(?<!\\)\s*$/u.exec(line) ?? [];
   if (glob === '' || line.startsWith('#')) return [];
   const source = glob
     .replace(/^\//u, '')
-    .split(counted === 'all' ? EXTENDED_WILDCARDS : BASIC_WILDCARDS)
-    .map((part, at) => (at % 2 === 0 ? sourceOf(part) : sourceOfSign(part, counted)))
+    .split(EXTENDED_WILDCARDS)
+    .map((part, at) => (at % 2 === 0 ? sourceOf(part) : sourceOfSign(part)))
     .join('');
-  try {
-    const pattern = new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 'u');
-    return [{ pattern, isNegated: negation === '!', isForFolders: slash === '/' }];
-  } catch {
-    return [];
-  }
+  const pattern = new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 'u');
+  return [{ pattern, isNegated: negation === '!', isForFolders: slash === '/' }];
 }
 
-/**
- * @param {string} text
- * @param {GitRules} counted
- */
-const rulesOfFile = (text, counted) =>
+/** @param {string} text */
+const rulesOfFile = (text) =>
   text
     .replace('\uFEFF', '')
     .split(/\r?\n/u)
-    .flatMap((line) => rulesOf(line, counted));
+    .flatMap((line) => rulesOf(line));
 
 /** @param {string} file */
 const textIfFile = (file) =>
@@ -121,13 +99,12 @@ function repositoryOf(folder) {
  * A test of whether a rule ignores the file or folder itself. The caller asks about the folders above it.
  *
  * @param {FolderReader} reader
- * @param {GitRules} counted
  * @returns {(path: string, isFolder: boolean) => boolean}
  */
-function gitIgnoresIn(reader, counted) {
+function gitIgnoresIn(reader) {
   const root = resolve(reader.folder);
   const repository = repositoryOf(root);
-  const excluded = counted === 'all' ? rulesOfFile(excludeListOf(repository), counted) : [];
+  const excluded = rulesOfFile(excludeListOf(repository));
   const above = relative(repository, root).split(sep).filter(Boolean);
   /** @type {Map<string, readonly Rule[]>} */
   const known = new Map();
@@ -138,7 +115,7 @@ function gitIgnoresIn(reader, counted) {
     // The last rule that fits wins, so each .gitignore wins over the repository's own list.
     const rules = known.get(file) ?? [
       ...(steps.length === 0 ? excluded : []),
-      ...rulesOfFile(read(), counted),
+      ...rulesOfFile(read()),
     ];
     known.set(file, rules);
     return rules;
@@ -161,23 +138,9 @@ function gitIgnoresIn(reader, counted) {
  *
  * @param {FolderReader} reader
  * @param {string} entry the function's source
- * @param {GitRules} counted
  * @returns {ReturnType<typeof gitIgnoresIn>}
  */
-export function gitIgnoresDataOf(reader, entry, counted) {
-  const isIgnored = gitIgnoresIn(reader, counted);
+export function gitIgnoresDataOf(reader, entry) {
+  const isIgnored = gitIgnoresIn(reader);
   return isIgnored(entry, false) ? () => false : isIgnored;
 }
-
-/**
- * The outermost ignored folder around a file, or else the file if it is ignored. A folder that holds the
- * function's source does not count.
- *
- * @param {ReturnType<typeof gitIgnoresIn>} isIgnored
- * @param {string} entry the function's source
- * @param {string} file
- */
-export const ignoredPartOf = (isIgnored, entry, file) =>
-  [...foldersOf(file), file].find(
-    (path) => !entry.startsWith(`${path}/`) && isIgnored(path, path !== file),
-  );

@@ -12,10 +12,10 @@ import {
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from './folder-layout.mjs';
-import { gitIgnoresDataOf, gitRulesOf } from './git-ignores.mjs';
+import { gitIgnoresDataOf } from './git-ignores.mjs';
 import { planRequirements } from './plan-requirements.mjs';
 import { foldersOf, matcherOf } from './path-patterns.mjs';
-import { editionOf, patternsOf, readSettings, settingsOf } from './settings.mjs';
+import { patternsOf, readSettings, settingsOf } from './settings.mjs';
 import { holds } from './write-folder.mjs';
 
 /**
@@ -28,7 +28,6 @@ import { holds } from './write-folder.mjs';
  * @property {string} language
  * @property {number} timeoutMs
  * @property {number} memoryMb
- * @property {number} [edition]
  * @property {object} [env]
  * @property {string} [export]
  * @property {string} [form]
@@ -39,14 +38,25 @@ import { holds } from './write-folder.mjs';
  * @property {object} [project]
  * @typedef {object} Bundle
  * @property {BundledFunction[]} functions
- * @property {{ name: string, edition?: number }[]} dags
- * @property {{ name: string, edition?: number }[]} triggers
+ * @property {{ name: string }[]} dags
+ * @property {{ name: string }[]} triggers
  * @property {{ name: string }[]} [indexes]
  * @property {unknown[]} [data]
  */
 
 /** A function without these settings gets them from the server. */
 const DEFAULTS = { timeoutMs: 10_000, memoryMb: 64, pythonMemoryMb: 256 };
+const DEFAULT_SETTINGS = new Map([
+  ['onMismatch', 'stop'],
+  ['annotations', 'convert'],
+]);
+
+/** @param {Record<string, unknown>} settings */
+const withoutDefaults = (settings) =>
+  Object.fromEntries(
+    Object.entries(settings).filter(([name, value]) => value !== DEFAULT_SETTINGS.get(name)),
+  );
+
 const ENDINGS = new Map([
   ['typescript', '.ts'],
   ['python', '.py'],
@@ -225,7 +235,7 @@ function patternsFor(reader, definition, entry) {
   ];
   const folder = posix.dirname(entry);
   const isIncluded = matcherOf(folder, written);
-  const isIgnoredByGit = gitIgnoresDataOf(reader, entry, gitRulesOf(definition.edition));
+  const isIgnoredByGit = gitIgnoresDataOf(reader, entry);
   /** @param {string} path */
   const isWithheld = (path) =>
     !path.endsWith('.py') &&
@@ -259,13 +269,6 @@ function patternsFor(reader, definition, entry) {
  */
 export function planFolder(reader, { functions, dags, triggers, indexes = [] }, environment) {
   const { functions: settings, environments, env: ofAll } = readSettings(reader);
-  const [common, ...otherEditions] = new Set(
-    [...functions, ...dags, ...triggers].map((one) => one.edition),
-  );
-  const isNew = [SETTINGS_FILE, ...LISTS].every((path) => reader.kindOf(path) === 'none');
-  const ofFolder = isNew && otherEditions.length === 0 ? common : editionOf(reader);
-  /** @param {{ edition?: number | undefined }} definition */
-  const ownEdition = ({ edition }) => (edition === ofFolder ? undefined : (edition ?? null));
   const shared = { ...ofAll, ...environments.find(({ name }) => name === environment)?.env };
   const { files, entries } = layOutCode(reader, functions, settings);
   const ofNpm = functions.filter(({ language }) => language !== 'python');
@@ -290,8 +293,7 @@ export function planFolder(reader, { functions, dags, triggers, indexes = [] }, 
       main: functionAt(entry) === name ? undefined : entry,
       timeoutMs: timeoutMs === DEFAULTS.timeoutMs ? undefined : timeoutMs,
       memoryMb: memoryMb === usualMemoryMb ? undefined : memoryMb,
-      ...settingsOf(how),
-      edition: ownEdition(how),
+      ...withoutDefaults(settingsOf(how)),
       // The folder's lock file says so itself.
       locked: requirements.own.get(name)?.isLocked === true ? undefined : settingsOf(how)['locked'],
       env:
@@ -310,19 +312,8 @@ export function planFolder(reader, { functions, dags, triggers, indexes = [] }, 
   }
   const planned = JSON.parse(JSON.stringify(sortedTable(settings)));
   // Writing the file again would drop its comments.
-  const edition = isNew ? ofFolder : undefined;
-  if (
-    edition !== undefined ||
-    !isDeepStrictEqual(planned, reader.objectAt(SETTINGS_FILE, ['functions']))
-  )
-    files.set(
-      SETTINGS_FILE,
-      jsonFile({
-        ...(edition && { edition }),
-        ...reader.object(SETTINGS_FILE),
-        functions: planned,
-      }),
-    );
+  if (!isDeepStrictEqual(planned, reader.objectAt(SETTINGS_FILE, ['functions'])))
+    files.set(SETTINGS_FILE, jsonFile({ ...reader.object(SETTINGS_FILE), functions: planned }));
   if (versions.size > 0) {
     const manifest = reader.kindOf(MANIFEST_FILE) === 'file' && reader.object(MANIFEST_FILE);
     const dependencies = {
@@ -336,8 +327,7 @@ export function planFolder(reader, { functions, dags, triggers, indexes = [] }, 
     );
   }
   for (const [list, items] of Object.entries({ dags, triggers }))
-    for (const { name, ...body } of items)
-      files.set(`${list}/${name}.json`, jsonFile({ ...body, edition: ownEdition(body) }));
+    for (const { name, ...body } of items) files.set(`${list}/${name}.json`, jsonFile(body));
   for (const { name, ...body } of indexes) files.set(`indexes/${name}.json`, jsonFile(body));
   const replaced = functions.flatMap(({ name }) => {
     const present = entryPathsOf(name).filter((path) => reader.kindOf(path) === 'file');

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import { CommandFailure, unreadable } from '../base/command-failure.mjs';
 import { isPythonTest, isScript, LISTS, normalName, REQUIREMENTS_FILE } from './folder-layout.mjs';
-import { gitIgnoresDataOf, ignoredPartOf } from './git-ignores.mjs';
+import { gitIgnoresDataOf } from './git-ignores.mjs';
 import { matcherOf } from './path-patterns.mjs';
 import { nearestRequirements, remarksOnHiddenProject, Requirements } from './requirements.mjs';
 
@@ -13,9 +13,6 @@ import { nearestRequirements, remarksOnHiddenProject, Requirements } from './req
  * @property {Record<string, unknown>} packages they win over the folder's
  * @property {readonly string[]} include
  * @property {readonly string[]} exclude
- * @property {import('./git-ignores.mjs').GitRules} gitRules
- * @typedef {{ packages?: Record<string, string>, hashes?: Record<string, string[]>, locked?: boolean }}
- *   SavedPackages
  * @typedef {{ path: string, why: string }} Reason why a file, or all data below a folder, is not sent
  */
 
@@ -76,8 +73,6 @@ export class PythonFiles {
   files = new Map();
   /** @type {Map<string, Blob>} The other files, likewise. */
   blobs = new Map();
-  /** @type {SavedPackages} Those that it has on the server, in place of a project file's. */
-  saved = {};
 
   /**
    * @param {FolderReader} reader
@@ -85,7 +80,7 @@ export class PythonFiles {
    * @param {PythonSettings} settings
    * @param {import('./markers.mjs').PythonTarget} target
    */
-  constructor(reader, entry, { packages, include, exclude, gitRules }, target) {
+  constructor(reader, entry, { packages, include, exclude }, target) {
     this.#reader = reader;
     this.#entry = entry;
     this.#packages = packages;
@@ -93,7 +88,7 @@ export class PythonFiles {
     // Sending all of functions/ would change each function with every other.
     this.hasOwnFolder = !['.', ...LISTS].includes(this.folder);
     this.#isExcluded = matcherOf(this.folder, exclude);
-    this.#isIgnoredByGit = gitIgnoresDataOf(reader, entry, gitRules);
+    this.#isIgnoredByGit = gitIgnoresDataOf(reader, entry);
     this.requirements = new Requirements(reader, nearestRequirements(reader, entry), target);
     this.#follow(entry);
     if (this.hasOwnFolder) this.#addFolder(this.folder);
@@ -110,9 +105,8 @@ export class PythonFiles {
   /** @returns {Map<string, unknown>} by package */
   get ranges() {
     const own = new Set(Object.keys(this.#packages).map(normalName));
-    const ofFolder = [...this.requirements.ranges, ...Object.entries(this.saved.packages ?? {})];
     return new Map([
-      ...ofFolder.filter(([name]) => !own.has(normalName(name))),
+      ...this.requirements.ranges.filter(([name]) => !own.has(normalName(name))),
       ...Object.entries(this.#packages),
     ]);
   }
@@ -122,32 +116,8 @@ export class PythonFiles {
     return this.requirements.isLocked && Object.keys(this.#packages).length === 0;
   }
 
-  /** Sentences about the texts that version 1.0.0 sent without their byte order mark, or as UTF-8. */
-  get remarksOnMarks() {
-    return [...this.#ranks].flatMap(([path, rank]) => {
-      const head = rank === RANKS.named ? this.#reader.bytes(path).toString('hex', 0, 3) : '';
-      const encoding = head === 'efbbbf' ? 'utf-8-sig' : /^(?:fffe|feff)/u.test(head) && 'utf-16';
-      return encoding === false
-        ? []
-        : `${path} begins with a byte order mark, and is sent as it is. Open it with encoding="${encoding}", or save it as UTF-8 without the mark.`;
-    });
-  }
-
-  /** Sentences about the data that is sent although git ignores it, since only the plain rules count. */
-  get remarksOnIgnoredData() {
-    const isIgnored = gitIgnoresDataOf(this.#reader, this.#entry, 'all');
-    const parts = this.unnamed.flatMap(
-      (file) => ignoredPartOf(isIgnored, this.#entry, this.pathOf(file)) ?? [],
-    );
-    return Array.from(
-      new Set(parts),
-      (path) =>
-        `${path} is deployed although .gitignore or .git/info/exclude names it. Name it in "exclude" of stormglass.json, or in "include" if the function needs it.`,
-    );
-  }
-
   get hashes() {
-    return [...this.requirements.hashes, ...Object.entries(this.saved.hashes ?? {})];
+    return this.requirements.hashes;
   }
 
   /** The data that is sent only because it lies in the folder, by its path from the source. */
@@ -250,11 +220,7 @@ export class PythonFiles {
   #whyNot(path) {
     const reader = this.#reader;
     const isFolder = reader.kindOf(path) === 'folder';
-    if (this.#isIgnoredByGit(path, isFolder)) {
-      const isPlain = gitIgnoresDataOf(reader, this.#entry, 'plain')(path, isFolder);
-      const list = isPlain ? '.gitignore' : '.gitignore or .git/info/exclude';
-      return { path, why: `${list} names it. ${ADVICE}` };
-    }
+    if (this.#isIgnoredByGit(path, isFolder)) return { path, why: `git ignores it. ${ADVICE}` };
     if (reader.leadsOut(path)) return { path, why: `it is a link out of the project. ${ADVICE}` };
     if (UNFIT_PATH.test(path))
       return { path, why: 'its path is too long, or has a backslash or a control character' };

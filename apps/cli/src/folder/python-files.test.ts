@@ -120,26 +120,15 @@ test('data that nothing names stays at home if git ignores it, or a link leads o
     [...unnamed, 'made/schema.py', 'model.pt', 'more.pt'].toSorted(),
   );
   expect(remarks.map((sentence) => sentence.replace(/\. Name it in .*/u, ''))).toEqual([
-    'functions/f/dump is not deployed: .gitignore names it',
-    'functions/f/key1.pem is not deployed: .gitignore names it',
-    'Some data in functions/f/made is not deployed: .gitignore names it',
+    'functions/f/dump is not deployed: git ignores it',
+    'functions/f/key1.pem is not deployed: git ignores it',
+    'Some data in functions/f/made is not deployed: git ignores it',
     'functions/f/out is not deployed: it is a link out of the project',
-    'functions/f/prod.env is not deployed: .gitignore names it',
-    'functions/f/sub/a.log is not deployed: .gitignore names it',
-    'functions/f/top.txt is not deployed: .gitignore names it',
+    'functions/f/prod.env is not deployed: git ignores it',
+    'functions/f/sub/a.log is not deployed: git ignores it',
+    'functions/f/top.txt is not deployed: git ignores it',
   ]);
 });
-
-test.each([
-  ['keys [old copy].json', 'keys [old copy].json', []],
-  ['*.csv\n!rates [EU 27].csv', 'rates [EU 27].csv', ['rates [EU 27].csv']],
-  ['[a-Z]*.csv', 'all.csv', ['all.csv']],
-])('without the edition, the rules %j treat %s as in 1.1.0', (rules, file, sent) => {
-  const folder = folderWith({ '.gitignore': rules, ...inOwnFolder({ 'main.py': PY, [file]: '' }) });
-  expect(Object.keys(sentFrom(folder)['f'].files ?? {})).toEqual(sent);
-});
-
-const EDITION = { 'stormglass.json': '{ "edition": 2027 }' };
 
 test.each([
   ['dump[[:digit:]].sql', 'dump1.sql', 'dumpa.sql'],
@@ -147,38 +136,10 @@ test.each([
   ['key[+@-].pem', 'key-.pem', 'key1.pem'],
   ['key[![:upper:]0-4].pem', 'key5.pem', 'keyA.pem'],
   ['key[]x].pem', 'key].pem', 'keyy.pem'],
-])('the pattern %s ignores %s and not %s, in the edition', (pattern, ignored, sent) => {
+])('the pattern %s ignores %s and not %s', (pattern, ignored, sent) => {
   const files = inOwnFolder({ 'main.py': PY, [ignored]: '', [sent]: '' });
-  const folder = folderWith({ '.gitignore': pattern, ...EDITION, ...files });
+  const folder = folderWith({ '.gitignore': pattern, ...files });
   expect(Object.keys(sentFrom(folder)['f'].files)).toEqual([sent]);
-});
-
-test.each([
-  ['a folder without an edition', {}, {}],
-  ['a function that opts out', { edition: 2027 }, { edition: null }],
-])('%s keeps the data that only further rules of git ignore, with a remark', (_kind, top, own) => {
-  const sent = ['dump1.sql', 'dump2.sql', 'models/a.pt', 'models/b.pt'];
-  const folder = folderWith({
-    '.git/info/exclude': 'models/',
-    '.gitignore': 'dump[[:digit:]].sql\nkey[0-9].pem',
-    'stormglass.json': JSON.stringify({
-      ...top,
-      functions: { f: { ...own, include: ['dump2.sql'] } },
-    }),
-    ...inOwnFolder({
-      'main.py': PY,
-      'key1.pem': '',
-      ...Object.fromEntries(sent.map((one) => [one, ''])),
-    }),
-  });
-  expect(Object.keys(sentFrom(folder)['f'].files).toSorted()).toEqual(sent);
-  expect(bundleIn(folder).remarks.map((remark) => remark.replace(/\. Name it in .*/u, ''))).toEqual(
-    [
-      'functions/f/key1.pem is not deployed: .gitignore names it',
-      'functions/f/dump1.sql is deployed although .gitignore or .git/info/exclude names it',
-      'functions/f/models is deployed although .gitignore or .git/info/exclude names it',
-    ],
-  );
 });
 
 test.each([
@@ -193,7 +154,7 @@ test.each([
   ],
 ])('the own list of %s ignores data, unless a .gitignore takes that back', (_kind, git) => {
   const files = inOwnFolder({ 'main.py': PY, 'dump.sql': '', 'schema.sql': '' });
-  const folder = folderWith({ ...git, '.gitignore': '!schema.sql', ...EDITION, ...files });
+  const folder = folderWith({ ...git, '.gitignore': '!schema.sql', ...files });
   expect(Object.keys(sentFrom(folder)['f'].files)).toEqual(['schema.sql']);
 });
 
@@ -211,8 +172,8 @@ test('a name in a source sends only a small text, and other data needs a folder 
   expect(blobsOf(bare)).toEqual([[], []]);
   for (const fn of Object.values(sentFrom(bare))) expect(fn.files['words.txt']).toBe('');
   expect(bundleIn(bare).remarks.map((sentence) => sentence.split('. Name it in')[0])).toEqual([
-    'functions/f/model.bin is not deployed: .gitignore names it',
-    'lib/shared.bin is not deployed: .gitignore names it',
+    'functions/f/model.bin is not deployed: git ignores it',
+    'lib/shared.bin is not deployed: git ignores it',
     'functions/model.bin is not deployed: functions/g.py names it, but it is not a small text file',
   ]);
   const declared = { f: { include: ['*.bin', '../../lib/*.bin'] }, g: { include: ['model.bin'] } };

@@ -144,7 +144,7 @@ test('a pylock.toml and a requirements.txt give hashes too', () => {
 sha256 = "${sha(1).slice(7)}"
 [[packages]]\nname = "pytest"\nversion = "8"\nmarker = "'dev' in dependency_groups"`;
   const locked = { packages: { six: '==1.0' }, hashes: { 'six==1.0': [sha(1)] } };
-  expect(sentWith({ 'pylock.toml': lock })).toEqual({ ...sentWith({}), ...locked });
+  expect(sentWith({ 'pylock.toml': lock })).toEqual({ ...sentWith({}), ...locked, locked: true });
   expect(sentWith({ 'requirements.txt': `Six==1.0 \\\n  --hash=${sha(1)}` })).toMatchObject(locked);
 });
 
@@ -159,11 +159,11 @@ test.each<[Files, string]>([
     'uv.lock: This lacks numpy>=2.4, so it is out of date',
   ],
 ])(
-  'a project that cannot be read stops no deploy, and is named with its place: %#',
+  'a project that cannot be read stops a deploy, and is named with its place: %#',
   (files, remark) => {
     const bundle = bundleIn(folderWith({ 'functions/a.py': PY, ...files }));
     expect(JSON.parse(bundle.text).functions[0]).not.toHaveProperty('packages');
-    expect(bundle.remarks).toEqual([expect.stringContaining(remark)]);
+    expect(() => bundle.checkDeclarations({ withPackages: true })).toThrow(remark);
   },
 );
 
@@ -219,7 +219,6 @@ test.each([
 ])('what the server does not follow is reported, and stops no deploy: %#', (files, remark) => {
   const folder = folderWith({
     'functions/a.py': PY,
-    'stormglass.json': '{"edition": 2027}',
     ...files,
   });
   const bundle = bundleIn(folder);

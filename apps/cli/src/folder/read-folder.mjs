@@ -1,15 +1,14 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { join, posix } from 'node:path';
-import { CommandFailure, refused, unreadable } from '../base/command-failure.mjs';
+import { CommandFailure, unreadable } from '../base/command-failure.mjs';
 import { functionAt, isIndexFile, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
-import { gitRulesOf } from './git-ignores.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
-import { isRefused, refuseIneffective } from './ineffective.mjs';
+import { refuseIneffective } from './ineffective.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
 import { USUAL_TARGET } from './markers.mjs';
 import { findPassedOver, isDeclaration, mayDefine } from './passed-over.mjs';
 import { PythonFiles } from './python-files.mjs';
-import { editionOf, environmentNamed, patternsOf, readSettings, settingsOf } from './settings.mjs';
+import { environmentNamed, passedOnOf, patternsOf, readSettings, settingsOf } from './settings.mjs';
 import { findUnsentData } from './unsent-data.mjs';
 import { isObject, placeAt, withFields, wrongFieldOf } from '../base/user-text.mjs';
 
@@ -74,11 +73,6 @@ export class FolderBundle {
   /** @type {Map<string, PythonFiles>} */
   #python = new Map();
   #target;
-  #edition;
-  /** @type {Map<string, CommandFailure>} By project file, the first refusal of its packages. */
-  #causes = new Map();
-  /** @type {Set<string>} The functions whose lock is sent as it is, after pip has found a conflict in it. */
-  #unresolved = new Set();
   /** @type {Map<string, string>} The functions that are sent, as JSON text, by name. */
   #functions = new Map();
   /** @type {Map<string, string>} The texts of the DAGs, triggers and indexes, by path. */
@@ -105,7 +99,6 @@ export class FolderBundle {
     }
     const { functions, environments } = readSettings(reader);
     this.#settings = functions;
-    this.#edition = editionOf(reader);
     if (environment !== undefined)
       this.#sharedEnvs.push([
         'environments',
@@ -180,102 +173,23 @@ export class FolderBundle {
     return true;
   }
 
-  /** @param {string} name of a function */
-  #editionOf(name) {
-    const { edition = this.#edition } = this.#settings.get(name) ?? {};
-    return typeof edition === 'number' ? edition : undefined;
-  }
-
   /**
-   * @param {string} name of a Python function, which in an edition gets the packages of its files, or none
-   */
-  #needsItsPackages(name) {
-    return isRefused({ id: 'unusable-packages', edition: this.#editionOf(name) });
-  }
-
-  /**
-   * Throws if the folder has a declaration that can never take effect, and its edition allows none.
+   * Throws if the folder has a declaration that can never take effect.
    *
    * @param {{ withPackages: boolean }} options false if the server's Python is not known
    */
   checkDeclarations({ withPackages }) {
     /** @type {import('./ineffective.mjs').Ineffective[]} */
     const found = [];
-    for (const { file, reason } of this.#edition === undefined ? [] : this.passedOver)
+    for (const { file, reason } of this.passedOver)
       if (isDeclaration(this.#reader, file))
         found.push({
           id: 'misplaced-file',
           detail: `${file} is not deployed: ${reason}. Rename it, or move it away.`,
-          edition: this.#edition,
         });
-    for (const [name, { requirements }] of withPackages ? this.#python : [])
-      for (const detail of requirements.unmet)
-        found.push({ id: 'unusable-packages', detail, edition: this.#editionOf(name) });
+    for (const { requirements } of withPackages ? this.#python.values() : [])
+      for (const detail of requirements.unmet) found.push({ id: 'unusable-packages', detail });
     refuseIneffective(found);
-  }
-
-  /** By the name of a Python function, why it does not get the packages of its project file. */
-  get unusedProjects() {
-    return new Map(
-      [...this.#python].flatMap(
-        ([
-          name,
-          {
-            requirements: { failure },
-          },
-        ]) => (failure === undefined ? [] : [/** @type {const} */ ([name, failure])]),
-      ),
-    );
-  }
-
-  /**
-   * Answers a refusal that is about the packages of a project file, and returns whether to send the bundle
-   * again. Without an edition, pip first gets the chance to complete a lock, as in version 1.1.0. Then the
-   * lock is sent as it is. At last the file is set aside, and each of its functions needs
-   * {@link keepPackages}.
-   *
-   * @param {Problem} problem
-   */
-  setProjectAside(problem) {
-    const { function: name = '' } = problem;
-    const python = this.#python.get(name);
-    const { project, failure } = python?.requirements ?? {};
-    const isOfPackages =
-      problem.package !== undefined ||
-      ['package-not-found', 'unavailable'].includes(problem.type) ||
-      ['packages', 'hashes', 'locked'].includes(wrongFieldOf(problem)[2] ?? '');
-    if (
-      project === undefined ||
-      failure !== undefined ||
-      !isOfPackages ||
-      this.#needsItsPackages(name)
-    )
-      return false;
-    const alike = [...this.#python].filter(
-      ([one, { requirements }]) => requirements.project === project && !this.#needsItsPackages(one),
-    );
-    const isResolved = python?.isLocked === true && !this.#unresolved.has(name);
-    const cause = this.#causes.get(project) ?? refused(this.locate(problem));
-    this.#causes.set(project, cause);
-    for (const [code, { requirements }] of alike) {
-      if (!isResolved) requirements.setAside(cause);
-      this.#unresolved.add(code);
-      this.keepPackages(code, {});
-    }
-    return true;
-  }
-
-  /**
-   * Sends a function with the packages that it has on the server.
-   *
-   * @param {string} name
-   * @param {import('./python-files.mjs').SavedPackages} saved
-   */
-  keepPackages(name, saved) {
-    const [python, text] = [this.#python.get(name), this.#functions.get(name)];
-    if (python === undefined || text === undefined) return;
-    python.saved = saved;
-    this.#functions.set(name, JSON.stringify({ ...JSON.parse(text), ...this.#packagesOf(name) }));
   }
 
   /** The blobs of the Python functions, with their paths. */
@@ -333,14 +247,7 @@ export class FolderBundle {
         `${path} is not deployed: no function names it. A function in a folder of its own, such as ` +
         'functions/NAME/main.py, gets all the files there.',
     );
-    const withoutEdition = [...this.#python].flatMap(([name, code]) =>
-      this.#editionOf(name) === undefined
-        ? [...code.remarksOnMarks, ...code.remarksOnIgnoredData]
-        : [],
-    );
-    return [
-      ...new Set([...python.flatMap(({ remarks }) => remarks), ...withoutEdition, ...unsent]),
-    ];
+    return [...new Set([...python.flatMap(({ remarks }) => remarks), ...unsent])];
   }
 
   /** The versions that are sent without an integrity, by the cause. */
@@ -367,7 +274,8 @@ export class FolderBundle {
     const lists = Object.entries(this.lists).map(
       ([list, items]) => `"${list}":[${items.join(',')}]`,
     );
-    return `{"stormglass":1,${lists.join(',')}}`;
+    const forServer = passedOnOf(this.#reader.object(SETTINGS_FILE));
+    return withFields(`{"stormglass":2,${lists.join(',')}}`, forServer);
   }
 
   /**
@@ -393,10 +301,9 @@ export class FolderBundle {
         '"include" and "exclude" are for Python. A script is sent with the files that it imports.';
       throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['functions', name]));
     }
-    const gitRules = gitRulesOf(this.#editionOf(name));
     const imports =
       languageOf(entry) === 'python'
-        ? new PythonFiles(reader, entry, { packages, include, exclude, gitRules }, this.#target)
+        ? new PythonFiles(reader, entry, { packages, include, exclude }, this.#target)
         : new FunctionImports(resolvers, entry, { packages, project });
     if (imports instanceof PythonFiles) this.#python.set(name, imports);
     else this.#imports.set(name, imports);
@@ -407,7 +314,7 @@ export class FolderBundle {
       timeoutMs,
       memoryMb,
       ...settingsOf(own),
-      edition: own['edition'] === undefined ? this.#edition : (own['edition'] ?? undefined),
+      ...passedOnOf(own),
       env:
         tableOf(
           this.#envsOf(name).flatMap((path) =>
@@ -427,10 +334,8 @@ export class FolderBundle {
   #packagesOf(name) {
     const python = this.#python.get(name);
     const own = this.#reader.objectAt(SETTINGS_FILE, ['functions', name, 'hashes']);
-    const isAsItIs =
-      python?.isLocked === true && (this.#needsItsPackages(name) || this.#unresolved.has(name));
     return {
-      locked: this.#settings.get(name)?.['locked'] ?? (isAsItIs || python?.saved.locked),
+      locked: this.#settings.get(name)?.['locked'] ?? (python?.isLocked || undefined),
       packages: tableOf((python ?? this.#imports.get(name))?.ranges ?? []),
       hashes: tableOf([...(python?.hashes ?? []), ...Object.entries(own)]),
     };
@@ -447,9 +352,10 @@ export class FolderBundle {
     for (const path of reader.list(list)) {
       if (!path.endsWith('.json') || reader.kindOf(path) !== 'file') continue;
       if (list === 'indexes' && !isIndexFile(reader, path)) continue;
-      const edition = 'edition' in reader.object(path) ? undefined : this.#edition;
+      // Parsing names the place of a syntax error. The text itself is sent, so that numbers keep their digits.
+      reader.object(path);
       const name = posix.basename(path, '.json');
-      this.#bodies.set(path, withFields(reader.text(path), { name, edition }));
+      this.#bodies.set(path, withFields(reader.text(path), { name }));
     }
   }
 
@@ -463,6 +369,8 @@ export class FolderBundle {
     // It names each of its definitions itself.
     if (problem.type === 'ineffective-declaration') return problem;
     const [list, index, ...field] = wrongFieldOf(problem);
+    if (index === undefined && Object.hasOwn(this.#reader.object(SETTINGS_FILE), list ?? ''))
+      return { ...problem, ...this.#reader.placeOf(SETTINGS_FILE, [list ?? '']) };
     if (list === 'indexes') return this.#locateInIndex(problem, index, field);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;
     const path = isInList ? field : wrongFieldOf(problem);

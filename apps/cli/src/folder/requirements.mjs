@@ -155,10 +155,6 @@ export class Requirements {
   hasMarkers = false;
   /** @type {Set<string>} The paths of the files that were read. */
   files = new Set();
-  /** @type {string | undefined} The pyproject.toml or pylock.toml that names the packages. */
-  project;
-  /** @type {CommandFailure | undefined} Why the packages of `project` are not sent. */
-  failure;
 
   /**
    * @param {FolderReader} reader
@@ -214,22 +210,6 @@ export class Requirements {
     return this.#wanted.get(normalName(name))?.place;
   }
 
-  /**
-   * Continues without the packages of the project file. Version 1.0.0 read none, so only in an edition does
-   * that stop a deploy.
-   *
-   * @param {CommandFailure} failure
-   */
-  setAside(failure) {
-    this.failure = failure;
-    this.#wanted.clear();
-    this.isLocked = false;
-    this.unmet = new Set([failure.message]);
-    this.remarks = new Set([
-      `${failure.message} So the packages of ${this.project} are not deployed, and each function keeps those that it has.`,
-    ]);
-  }
-
   /** @param {string} sentence */
   #noteUnmet(sentence) {
     this.remarks.add(sentence);
@@ -255,14 +235,16 @@ export class Requirements {
 
   /** @param {string} file */
   #tryProject(file) {
-    this.project = file;
     this.files.add(file);
     try {
       if (file.endsWith(PROJECT_FILE)) this.#readProject(file);
       else this.#follow(this.#lockAt(file));
     } catch (error) {
       if (!(error instanceof CommandFailure)) throw error;
-      this.setAside(error);
+      // A deploy refuses the folder. The test kit and `races` need no packages, and continue.
+      this.#wanted.clear();
+      this.isLocked = false;
+      this.unmet = new Set([error.message]);
     }
   }
 
@@ -352,7 +334,7 @@ export class Requirements {
       this.#noteUnmet(
         `${file} has the format ${lock.unknownFormat}, which this command does not know. Export it as ${REQUIREMENTS_FILE}.`,
       );
-    // Such folders have deployed in the edition, so these only warn.
+    // The rest of the lock is still installed as it is written, so these only warn.
     for (const sentence of lock.unfollowed) this.remarks.add(`${file}: ${sentence}`);
     this.isLocked = this.#fitsPython(file) && (added ?? lock.unknownFormat) === undefined;
     for (const { name, version, extras, hashes } of lock.packagesFor(direct)) {

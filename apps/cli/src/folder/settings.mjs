@@ -12,10 +12,9 @@ import { FolderReader } from './folder-reader.mjs';
  * @property {Record<string, unknown>} env
  */
 
-const FIELDS = ['project', 'edition', 'exclusive', 'functions', 'env', 'environments', '$schema'];
+const FIELDS = ['project', 'exclusive', 'functions', 'env', 'environments', '$schema'];
 /** The settings that pass between this file and the server as they are. A test holds them to core. */
 export const SETTING_NAMES = [
-  'edition',
   'runName',
   'objective',
   'onFailure',
@@ -28,8 +27,8 @@ export const SETTING_NAMES = [
   'annotations',
   'locked',
 ];
-/** Oldest first. A test holds them to core. */
-export const EDITIONS = [2027];
+/** Fields that the command does not read. The server migrates them, or says what has replaced them. */
+const PASSED_ON = ['edition'];
 const FUNCTION_FIELDS = [
   'timeoutMs',
   'memoryMb',
@@ -45,6 +44,10 @@ const FUNCTION_FIELDS = [
   'form',
 ];
 
+/** @param {Record<string, unknown>} fields of the folder, or of a function */
+export const passedOnOf = (fields) =>
+  Object.fromEntries(PASSED_ON.map((name) => [name, fields[name]]));
+
 /** @param {Record<string, unknown>} fields of a function */
 export const settingsOf = (fields) =>
   Object.fromEntries(SETTING_NAMES.map((name) => [name, fields[name]]));
@@ -54,14 +57,14 @@ export const settingsOf = (fields) =>
  * @param {string} [file]
  */
 export function readSettings(reader, file = SETTINGS_FILE) {
-  reader.objectAt(file, [], FIELDS);
+  reader.objectAt(file, [], FIELDS, PASSED_ON);
   /** @param {string} field */
   const namesIn = (field) => Object.keys(reader.objectAt(file, [field]));
   /** @type {FunctionSettings} */
   const functions = new Map(
     namesIn('functions').map((name) => [
       name,
-      reader.objectAt(file, ['functions', name], FUNCTION_FIELDS),
+      reader.objectAt(file, ['functions', name], FUNCTION_FIELDS, PASSED_ON),
     ]),
   );
   /** @type {Environment[]} */
@@ -91,21 +94,6 @@ export function projectOf(reader) {
 }
 
 /**
- * The edition of the definitions that name none.
- *
- * @param {FolderReader} reader
- * @param {string} [file]
- */
-export function editionOf(reader, file = SETTINGS_FILE) {
-  const { edition = null } = reader.object(file);
-  const known = EDITIONS.find((candidate) => candidate === edition);
-  if (edition === null || known !== undefined) return known;
-  const advice = typeof edition === 'string' ? ' Write it as a number, without quotes.' : '';
-  const detail = `"edition" is ${JSON.stringify(edition)}, and this command knows the edition ${EDITIONS.join(' and ')}.${advice}`;
-  throw unreadable(detail, reader.placeOf(file, ['edition']));
-}
-
-/**
  * The path of the stormglass.json of the folder, or of the nearest one above it.
  *
  * @param {FolderReader} reader
@@ -116,13 +104,6 @@ function nearestSettings(reader) {
     if (reader.kindOf(file) === 'file') return file;
     if (above === dirname(above)) return undefined;
   }
-}
-
-/** @param {string} folder */
-export function nearestEdition(folder) {
-  const reader = new FolderReader(folder);
-  const file = nearestSettings(reader);
-  return file === undefined ? undefined : editionOf(reader, file);
 }
 
 /**

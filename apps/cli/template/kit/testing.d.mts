@@ -43,8 +43,6 @@ export interface TestCloudOptions {
   log?: (level: string, text: string) => void;
   /** The level whose refusals apply; `lww` by default. */
   consistency?: Level;
-  /** That of the nearest stormglass.json by default, and `null` for none. */
-  edition?: number | null;
   /** An earlier cloud. This one is the next call, with the same keys and options. */
   after?: Cloud;
   /** By default each cloud has an `id` of its own. `key` follows from `id` and `node`. */

@@ -281,6 +281,8 @@ export interface Config {
   readonly proxies: ProxySettings;
   /** `undefined` allows any host name, because a token is required anyway. */
   readonly allowedHosts: readonly string[] | undefined;
+  /** The names that a function may see as the server's host: its own, and those of `ALLOWED_HOSTS`. */
+  readonly hostNames: readonly string[];
   readonly allowedOrigins: readonly string[];
   readonly isClass: boolean;
   readonly startedBy: 'npm' | 'command';
@@ -425,6 +427,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     token,
     secretsKey: values.SECRETS_KEY,
     proxies: proxiesOf(variables),
+    hostNames: names.map((name) => name.toLowerCase()),
     allowedHosts: isLoopback(host) ? [...new Set(names)] : undefined,
     allowedOrigins: values.ALLOWED_ORIGINS,
     isClass,

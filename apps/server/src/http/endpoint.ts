@@ -112,18 +112,20 @@ export function queryEndpoint<Query>(
 export function bodyEndpoint<Body>(
   definition: Unparsed & {
     readonly body: z.ZodType<Body>;
+    /** Turns a body of an older shape into today's, before it is validated. */
+    readonly migrate?: (body: unknown) => unknown;
     /** Names the parameters; `handle` reads their values from `rawQuery`, with `parseQuery`. */
     readonly query?: QuerySchema;
     readonly refusalOf?: Endpoint['refusalOf'];
     readonly handle: (input: EndpointInput, body: Body) => Handled;
   },
 ): Endpoint {
-  const { handle, ...description } = definition;
+  const { handle, migrate = (body) => body, ...description } = definition;
   const bodySchema = compiledOnUse(description.body);
   return {
     ...description,
     run: (request) => {
-      const raw: unknown = request.body;
+      const raw = migrate(request.body);
       const body = bodySchema().safeParse(raw === undefined ? {} : raw);
       return body.success
         ? handle(inputOf(request), body.data)

@@ -3,6 +3,7 @@
  */
 import { type Problem, problemFor } from '@stormglass/contract';
 import { shown } from '@stormglass/control';
+import { adviceOnRemovedField } from '@stormglass/migrations';
 import type * as z from 'zod';
 
 export { HELP_PATH, problemFor, problemOf } from '@stormglass/contract';
@@ -45,9 +46,10 @@ function fieldProblems(
     const isExplained = !issue.message.startsWith('Unrecognized key');
     const message = isExplained ? issue.message : 'there is no such field';
     if (isSecret) return [{ field: pointer(issue.path), message: 'has an unknown field' }];
-    return issue.keys
-      .slice(0, FIELDS_NAMED_MAX)
-      .map((key) => ({ field: pointer([...issue.path, key]), message }));
+    return issue.keys.slice(0, FIELDS_NAMED_MAX).map((key) => ({
+      field: pointer([...issue.path, key]),
+      message: adviceOnRemovedField(key) ?? message,
+    }));
   }
   const expected = issue.message
     .replace(/^Invalid (?:input|option|string|key in record): /u, '')

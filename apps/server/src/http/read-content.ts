@@ -27,8 +27,6 @@ export interface ContentToRead {
   /** Asks for `body` and `text`. */
   readonly needsWhole: boolean;
   readonly needsRaw: boolean;
-  /** The trigger's setting. */
-  readonly decodeCharset?: boolean | undefined;
   /** The path of an idempotency key that begins with `body` or `text`. */
   readonly keyPath: readonly string[] | undefined;
   /** The bytes of JSON that `body` and `text` together may take, and so may `raw`. */
@@ -41,7 +39,7 @@ export interface Content {
   readonly body: string | undefined;
   /** Absent if the body is not UTF-8, or is binary and too large to be passed twice. */
   readonly text: string | undefined;
-  /** With `decodeCharset`: the body as it came, if that is not `text` in UTF-8, and there is room for it. */
+  /** The body as it came, if that is not `text` in UTF-8, and there is room for it. */
   readonly bytes?: string | undefined;
   /** The texts were read in another character set than UTF-8. */
   readonly isTranscoded?: true;
@@ -195,8 +193,7 @@ function withBytes({ bytes, needsWhole, jsonBytesMax }: ContentToRead, content: 
 }
 
 export function readContent(toRead: ContentToRead): Result<Content> {
-  const { bytes, contentType, isParsed, needsRaw, decodeCharset = false } = toRead;
-  if (!decodeCharset) return readAsUtf8(toRead);
+  const { bytes, contentType, isParsed, needsRaw } = toRead;
   // A form has the character set of its fields, and a handler decodes its body itself.
   const isText = isParsed && TEXT_TYPE.test(contentType) && !FORM_TYPE.test(contentType);
   const text = isText ? transcoded(bytes, contentType) : undefined;

@@ -9,6 +9,7 @@ export const endpointsPortOf = ({ config, logger }: ServeOptions): EndpointsPort
     port: config.endpointsPort,
     publicUrl: config.endpointsUrl,
     trustedProxies: config.trustedProxies,
+    hostNames: config.hostNames,
     openFront: config.isOfLocalCluster ? openFront : undefined,
     warn: (message) => logger.warn(message),
   });

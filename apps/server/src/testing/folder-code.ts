@@ -11,6 +11,7 @@ import { fail, type FunctionDefinition, settingsOf, succeed } from '@stormglass/
 import { readPython } from '@stormglass/functions/python';
 import type { BuildPlan } from '@stormglass/functions/source';
 import { type Callee, type Entry, loadFunction, planInTest } from '@stormglass/functions/testing';
+import { migrateBundle } from '@stormglass/migrations';
 import { refused } from '../../../cli/src/base/command-failure.mjs';
 import { FolderReader } from '../../../cli/src/folder/folder-reader.mjs';
 import { FolderBundle } from '../../../cli/src/folder/read-folder.mjs';
@@ -91,7 +92,7 @@ export class FolderCode {
   async saveIn(server: MemoryServer): Promise<void> {
     const { env, functions: mocks = {} } = this.#options;
     this.#bundle.checkDeclarations({ withPackages: false });
-    const sent: unknown = JSON.parse(this.#bundle.text);
+    const sent = migrateBundle(JSON.parse(this.#bundle.text));
     const parsed = bundleBody.safeParse(sent);
     if (!parsed.success) throw this.#refusal(schemaProblem(parsed.error, sent, 'body'));
     const functions = (parsed.data.functions ?? []).map((fn) =>

@@ -10,6 +10,6 @@ import 'core-js/es/object/group-by.js';
 import 'core-js/es/promise/with-resolvers.js';
 import 'core-js/es/set/index.js';
 
-export { lattice } from '@stormglass/functions/testing';
-export { servePython, testCloud } from './folder-edition.ts';
+export { servePython } from '@stormglass/functions/python-testing';
+export { lattice, testCloud } from '@stormglass/functions/testing';
 export { testFolder } from './test-folder.ts';

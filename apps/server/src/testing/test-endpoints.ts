@@ -19,6 +19,7 @@ import type { CallDependencies } from '../api/endpoints/call-endpoint.ts';
 import { addressInMain, type TriggerServices } from '../api/endpoints/endpoint-address.ts';
 import { refuse } from '../api/endpoints/respond.ts';
 import { Watches } from '../api/endpoints/watches.ts';
+import { ADDRESS_HEADER, trustedAddressOf } from '../api/endpoints/public-headers.ts';
 import { ENDPOINT_HEADER } from '../api/forwarding/destination.ts';
 import { readContent } from '../http/read-content.ts';
 
@@ -140,6 +141,8 @@ export class TestEndpoints {
   async #answer(response: ServerResponse, onRead: () => void): Promise<void> {
     const { url = '/', headers } = response.req;
     headers[ENDPOINT_HEADER] = '127.0.0.1';
+    // A test plays the proxy, and may name any address.
+    headers[ADDRESS_HEADER] = trustedAddressOf(headers, { isFromProxy: true, hostNames: [] });
     const address = addressInMain(url, this.#services);
     if (!address.ok) return refuse(response, address.failure.type, address.failure.detail);
     const deps: CallDependencies = {

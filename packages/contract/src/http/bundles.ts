@@ -38,7 +38,7 @@ export type ConflictChoice = (typeof conflictChoices)[number];
 
 /** The bundle of one DAG has `dag`, `arguments`, and its sub-DAGs in `dags`. That of a space has no `dag`. */
 export const bundle = z.strictObject({
-  stormglass: z.literal(1),
+  stormglass: z.literal(2),
   functions: bundledFunctions.optional(),
   dag: bundledDag.optional(),
   /** The inputs of the DAG's newest run: node → parameter → value. An import saves them nowhere. */
@@ -107,8 +107,17 @@ export const bundleImported = z.object({
   indexWarnings: z.array(declarationWarning.extend({ index: z.string() })).optional(),
   /** Endpoint → the ports that its caller cannot fill, as `node.port`. */
   closedPorts: z.record(z.string(), z.array(z.string())).optional(),
-  /** How a definition behaves differently from now on, because its edition changes. */
-  editionChanges: z.array(z.object({ name, setting: z.string(), detail: z.string() })).optional(),
+  /** Each setting of an updated definition that changes. `from` or `to` is absent if it is not set. */
+  settingChanges: z
+    .array(
+      z.object({
+        name,
+        setting: z.string(),
+        from: z.unknown().optional(),
+        to: z.unknown().optional(),
+      }),
+    )
+    .optional(),
   /** The names that `prune` or a rollback has deleted. */
   deleted: names.optional(),
   /** The functions that are called in another form from now on. */

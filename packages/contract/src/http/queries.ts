@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { isPrefix, KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX, findFieldsError } from '@stormglass/core';
-import { declarationWarning, edition } from './settings.ts';
+import { declarationWarning } from './settings.ts';
 
 const prefix = z.string().max(KEY_LENGTH_MAX).refine(isPrefix, 'expected well-formed text');
 
@@ -15,8 +15,6 @@ export const indexBody = z.strictObject({
     const message = findFieldsError(fields);
     if (message !== undefined) context.addIssue({ code: 'custom', message });
   }),
-  /** It is not stored, and only decides whether a deploy refuses an index that can never work. */
-  edition,
   /** These are ignored, so that an answer can be sent back. */
   name: z.string().optional(),
   status: z.string().optional(),

@@ -6,7 +6,6 @@ import * as z from 'zod';
 import {
   annotationRules,
   type DagSettings,
-  editions,
   type FunctionSettings,
   keyOrigins,
   LABEL_PATTERN,
@@ -23,7 +22,6 @@ type ShapeOf<Settings> = { readonly [Name in keyof Settings]-?: z.ZodType<Settin
 const NEEDS_MAX = 16;
 const KEPT_WARM_MAX = 32;
 const OPENED_PORTS_MAX = 1_000;
-const EXPECTED_EDITION = `expected the edition ${editions.join(' or ')}, or null for none`;
 
 const label = z
   .string()
@@ -31,14 +29,6 @@ const label = z
     LABEL_PATTERN,
     'expected a label such as gpu, of up to 63 letters, digits and . _ - / : =',
   );
-
-export const edition = z
-  .number(EXPECTED_EDITION)
-  .refine((year) => editions.some((known) => known === year), EXPECTED_EDITION)
-  .nullable()
-  .transform((year) => year ?? undefined)
-  .optional()
-  .describe('Selects improved defaults in place of the defaults of earlier releases.');
 
 export const onMismatch = z
   .enum(mismatchRules)
@@ -52,7 +42,6 @@ export const onMismatch = z
 export const declarationWarning = z.object({ id: z.string().optional(), detail: z.string() });
 
 const sharedSettings = {
-  edition,
   objective: objective.optional(),
   onFailure: onFailure.optional(),
   limits: runLimits.optional(),
@@ -108,36 +97,30 @@ export const functionSettings = {
 } satisfies ShapeOf<FunctionSettings>;
 
 export const triggerSettings = {
-  edition,
   open: z
-    .union([z.literal('*'), z.array(z.string().min(1).max(300)).max(OPENED_PORTS_MAX)], {
-      error: 'expected "*", or a list of ports such as ["list.cursor"]',
+    .union([z.enum(['defaults', '*']), z.array(z.string().min(1).max(300)).max(OPENED_PORTS_MAX)], {
+      error: 'expected "*", "defaults", or a list of ports such as ["list.cursor"]',
     })
     .optional()
     .describe(
-      "The ports that the caller of a DAG's endpoint may fill even if they already have a value.",
+      "The ports that the caller of a DAG's endpoint may fill even if they already have a value. " +
+        "`defaults` opens those whose only value is a parameter's default. None by default.",
     ),
   publicAddress: z
     .boolean()
     .optional()
     .describe(
-      'A function sees the address in `ENDPOINTS_URL`, or the address that a proxy forwards.',
+      'With false, a function sees the `Host` that the caller has sent, instead of the public ' +
+        'address of the endpoints.',
     ),
-  decodeCharset: z
-    .boolean()
-    .optional()
-    .describe('A text body is read in the charset that it states.'),
 } satisfies ShapeOf<TriggerSettings>;
 
 export const shownTriggerSettings = {
-  edition: z.number().optional(),
-  open: z.union([z.literal('*'), z.array(z.string())]).optional(),
+  open: z.union([z.enum(['defaults', '*']), z.array(z.string())]).optional(),
   publicAddress: z.boolean().optional(),
-  decodeCharset: z.boolean().optional(),
 } satisfies ShapeOf<TriggerSettings>;
 
 const shownSharedSettings = {
-  edition: z.number().optional(),
   objective: shownObjective.optional(),
   onFailure: shownOnFailure.optional(),
   limits: shownLimits.optional(),

@@ -32,9 +32,12 @@ const httpTrigger = z.strictObject({
   stableKeys: z.boolean().optional(),
   /** With false, the history keeps neither arguments nor results of the runs. By default true. */
   keepBodies: z.boolean().optional(),
-  /** With true, a run whose response has a status of 500 or above fails, and commits nothing. */
+  /** A run whose response has a status of 500 or above fails, and commits nothing. By default true. */
   rollbackOn5xx: z.boolean().optional(),
-  /** With true, a run whose response has a status of 400 to 499 succeeds, and commits nothing. */
+  /**
+   * Whether a run whose response has a status of 400 to 499 drops its writes or commits them. If absent, such
+   * a run fails if it has any.
+   */
   rollbackOn4xx: z.boolean().optional(),
   /** With true, the response is 202 as soon as the run is accepted. Never beside `stream`. */
   async: z.boolean().optional(),
@@ -66,7 +69,12 @@ const keyTrigger = z.strictObject({
 
 /** Takes the runs of one function or DAG, and of its handlers. Without either it takes all. */
 const failureTrigger = z
-  .strictObject({ dag: z.string().optional(), function: z.string().optional() })
+  .strictObject({
+    dag: z.string().optional(),
+    function: z.string().optional(),
+    /** Takes only failed runs, and not the others that need attention. */
+    status: z.literal('failed').optional(),
+  })
   .refine(
     (one) => one.dag === undefined || one.function === undefined,
     'expected "dag" or "function", or neither for all runs',
@@ -125,7 +133,13 @@ export const triggerDetail = z.object({
     ])
     .optional(),
   key: z.object({ prefix: z.string(), on: z.array(z.enum(changeCauses)).optional() }).optional(),
-  failure: z.object({ dag: z.string().optional(), function: z.string().optional() }).optional(),
+  failure: z
+    .object({
+      dag: z.string().optional(),
+      function: z.string().optional(),
+      status: z.literal('failed').optional(),
+    })
+    .optional(),
   arguments: z.record(z.string(), z.unknown()).optional(),
   consistency: z.enum(allLevels).optional(),
   ...shownTriggerSettings,

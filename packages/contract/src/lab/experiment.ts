@@ -105,7 +105,8 @@ export const labSetup = z.object({
 export type LabSetup = z.infer<typeof labSetup>;
 
 export const experiment = z.object({
-  stormglass: z.literal(1),
+  /** 2 is the format of bundles. The bundle of one DAG is an experiment too. */
+  stormglass: z.literal([1, 2]),
   title: z.string().optional(),
   /** The `--env` with which `stormglass races` has saved it. The engine ignores it. */
   environment: z.string().optional(),

@@ -15,6 +15,7 @@ import {
   type ProblemType,
   type Result,
   triggerSettingsOf,
+  withTriggerDefaults,
 } from '@stormglass/core';
 import {
   type Codec,
@@ -48,7 +49,8 @@ const FINAL: ReadonlySet<ProblemType> = new Set([
 
 export const digestOf = (content: string): string => base64Of(sha256Of(content));
 
-export const digestOfTrigger = (body: Omit<NamedBody, 'name'>): string => {
+export const digestOfTrigger = (sent: Omit<NamedBody, 'name'>): string => {
+  const body = withTriggerDefaults(sent);
   const {
     function: name,
     dag,

@@ -242,7 +242,7 @@ export class BundleImporter {
     functions: NonNullable<Body['functions']>,
     options: DraftOptions,
   ): Promise<Result<readonly FunctionDraft[]>> {
-    const body: Body = { stormglass: 1, functions };
+    const body: Body = { stormglass: 2, functions };
     const refusal = this.#checkLists(body);
     if (refusal !== undefined) return fail(refusal);
     const drafts: FunctionDraft[] = [];

@@ -31,8 +31,8 @@ import { reviewOfTrigger, type SpaceContext } from '../triggers/trigger-warnings
 import { routeOf } from '../triggers/triggers.ts';
 import { type BatchDependencies, digestOfTrigger } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
-import { editionChangesIn } from './edition-changes.ts';
 import { freeName } from './free-name.ts';
+import { settingChangesIn } from './setting-changes.ts';
 
 export interface Drafts {
   readonly functions: readonly FunctionDraft[];
@@ -180,7 +180,7 @@ export class ImportPlan {
         ...this.#answer(),
         ...notes,
         dagWarnings: unlessEmpty(await this.#dagWarnings()),
-        editionChanges: unlessEmpty(this.#editionChanges()),
+        settingChanges: unlessEmpty(this.#settingChanges()),
       },
     });
   }
@@ -242,6 +242,7 @@ export class ImportPlan {
       dag: bundled.dag && this.#dagName(bundled.dag),
       ...(bundled.failure && {
         failure: {
+          ...bundled.failure,
           function: bundled.failure.function && this.#functionName(bundled.failure.function),
           dag: bundled.failure.dag && this.#dagName(bundled.failure.dag),
         },
@@ -471,14 +472,11 @@ export class ImportPlan {
     };
   }
 
-  #editionChanges() {
-    return editionChangesIn({
+  #settingChanges() {
+    return settingChangesIn({
       functions: this.#functions.changes.values(),
       dags: this.#dags.changes.values(),
       triggers: this.#triggers.changes.values(),
-      find: this.#spaceContext(),
-      hasPortsWithValue: (body) =>
-        reviewOfTrigger({ ...body, open: [] }, this.#spaceContext()).closed.length > 0,
     });
   }
 

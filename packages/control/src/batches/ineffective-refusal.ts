@@ -1,5 +1,5 @@
 /**
- * Refuses to deploy a definition with a declaration that can have no effect, if its edition forbids that.
+ * Refuses to deploy a definition with a declaration that can have no effect.
  */
 import type { BundleImported } from '@stormglass/contract';
 import {
@@ -8,7 +8,7 @@ import {
   ineffectiveOfDag,
   ineffectiveOfFunction,
   ineffectiveOfIndex,
-  isRefusedIn,
+  isIneffective,
   type NamedIndex,
 } from '@stormglass/core';
 import type { Drafts } from './import-plan.ts';
@@ -17,14 +17,13 @@ import type { Drafts } from './import-plan.ts';
 interface Reviewed {
   readonly kind: 'function' | 'dag' | 'trigger' | 'index';
   readonly name: string;
-  readonly edition?: number | undefined;
   readonly warnings: readonly (DeclarationWarning & { readonly node?: string | undefined })[];
 }
 
 const LISTED_MAX = 20;
 
 type Declared = Pick<Drafts, 'functions' | 'dags' | 'triggers'> & {
-  readonly indexes: readonly (NamedIndex & Pick<Reviewed, 'edition'>)[];
+  readonly indexes: readonly NamedIndex[];
 };
 
 const reviewsOf = (
@@ -56,7 +55,7 @@ export function checkIneffectiveSettings(
 ): Failure | undefined {
   const found = reviewsOf(declared, planned).flatMap((review) =>
     review.warnings
-      .filter((warning) => isRefusedIn(review, warning))
+      .filter((warning) => isIneffective(warning))
       .map((warning) => ({
         ...warning,
         owner: review,

@@ -45,7 +45,7 @@ function findingsOf(what: string, text: string | undefined): string[] {
 }
 
 /**
- * These are only warnings and never fail a deploy, because edition 2027 has always accepted such conditions.
+ * These are only warnings and never fail a deploy, because the rest of such a condition may still be true.
  */
 export const warningsOfErrorTypes = ({
   onFailure,

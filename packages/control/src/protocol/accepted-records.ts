@@ -9,6 +9,7 @@ import {
   requestClaim,
   type ResponseRecord,
   storedAnswer,
+  responseRules,
   storedDag,
   storedFunction,
   storedIdentity,
@@ -44,8 +45,7 @@ export const trialFields = {
   keyedRequests: z.string().optional(),
   onMismatch: z.enum(mismatchRules).optional(),
   depth: z.number().optional(),
-  on5xx: z.enum(['roll-back', 'warn']).optional(),
-  on4xx: z.enum(['roll-back', 'warn']).optional(),
+  ...responseRules,
   isOfEndpoint: z.boolean().optional(),
   watch: z.string().optional(),
 };

@@ -139,8 +139,8 @@ export const passesToRetry = (concern: Concern): boolean =>
   concern.type === 'repeated-request' && !concern.cases.some((caseId) => isKeylessCase(caseId));
 
 /**
- * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Only the reasons that existed when edition
- * 2027 was released do, because operators rely on that limit to delete the data of all other runs.
+ * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Few reasons do, because operators rely on
+ * that limit to delete the data of all other runs.
  */
 const keepsWholeRun = ({ status }: RunRecord, concern: Concern): boolean =>
   concern.type === 'missed-resume' || (status === 'succeeded' && isMarkOfRepeat(concern));

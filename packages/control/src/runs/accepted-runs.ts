@@ -166,8 +166,6 @@ export class AcceptedRuns {
         answer: masking.inAnswer(last),
       }));
     this.concerns = new Concerns(deps, this);
-    const settingsOf: StepContext['settingsOf'] = ({ saved: { target } }) =>
-      target.kind === 'dag' ? target.dag : (deps.catalog.lookup().function(target.name) ?? {});
     const { isOnHold } = this;
     const asked = {
       random,
@@ -175,7 +173,6 @@ export class AcceptedRuns {
       isOnHold,
       isHeld,
       isShielded,
-      settingsOf,
       handlerOf,
       requestLogOf,
       keyedRequestsOf,

@@ -287,24 +287,19 @@ test('a failure is saved with its handler, and a cancelled segment passes on its
   ]);
 });
 
-test.each([
-  [{ edition: 2027 }, { type: 'cancelled' }],
-  [{}, { type: 'function-failed', cancellationPending: true }],
-])(
-  '[SHIELD1] a shielded run without a wait saves its cancellation, and with %j then ends as %j',
-  (settings, failure) => {
-    const shielded = { ...now, isShielded: () => true, settingsOf: () => settings };
-    const running = makeRun({ status: 'running', segment: { ...SEGMENT, machine } });
-    const { run, write, ifRefused } = step(running, CANCELLED, shielded);
-    expect([run.saved.isCancelled, write]).toEqual([true, { type: 'record' }]);
-    expect(ifRefused.effects).toEqual([{ type: 'cancel', machine }]);
-    const failed = { ...RESULT, failure: { type: 'function-failed', detail: 'Down.' } };
-    expect(step(run, answered(failed), shielded).write.answer.failure).toMatchObject(failure);
-  },
-);
+test('[SHIELD1] a shielded run without a wait saves its cancellation, and ends as cancelled if it fails', () => {
+  const failure = { type: 'cancelled' };
+  const shielded = { ...now, isShielded: () => true };
+  const running = makeRun({ status: 'running', segment: { ...SEGMENT, machine } });
+  const { run, write, ifRefused } = step(running, CANCELLED, shielded);
+  expect([run.saved.isCancelled, write]).toEqual([true, { type: 'record' }]);
+  expect(ifRefused.effects).toEqual([{ type: 'cancel', machine }]);
+  const failed = { ...RESULT, failure: { type: 'function-failed', detail: 'Down.' } };
+  expect(step(run, answered(failed), shielded).write.answer.failure).toMatchObject(failure);
+});
 
 test('[SHIELD1] a shielded segment that is cancelled continues after a fault, and ends at its checkpoint', () => {
-  const shielded = { ...now, isShielded: () => true, settingsOf: () => ({}) };
+  const shielded = { ...now, isShielded: () => true };
   for (const status of ['held', 'queued', 'paused']) {
     expect(outline(STATES[status], CANCELLED, shielded)).toMatch(
       /^(?:queued|held|paused) \(record\)$/u,

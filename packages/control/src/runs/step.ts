@@ -9,7 +9,6 @@ import {
   segmentIdOf,
   segmentOfId,
   withCanceller,
-  type WithEdition,
   withPendingCancellation,
   nodePathOf,
 } from '@stormglass/core';
@@ -227,8 +226,6 @@ export interface StepContext {
   readonly isHeld: (run: Run) => boolean;
   /** Whether the run's segment has begun a shielded node, in any of its tries. */
   readonly isShielded: (run: Run) => boolean;
-  /** The settings of the run's function or DAG. */
-  readonly settingsOf: (run: Run) => WithEdition;
   /** The sealed log of the run's requests after this checkpoint, if its handler takes them. */
   readonly requestLogOf: (run: Run, checkpoint: InvocationAnswer) => string | undefined;
   /** The sealed text of the keyed requests that this checkpoint leaves to the next segment, if any. */
@@ -537,9 +534,7 @@ function mayBeShielded(run: Run, now: StepContext): boolean {
 /** The failure with which a run ends. Adds a cancellation that its scheduler may not have received. */
 function lastFailureOf(run: Run, segment: Segment, failure: Failure, now: StepContext): Failure {
   const isPending = segment.isCancelled && now.isShielded(run);
-  const last = isPending
-    ? withPendingCancellation(failure, now.settingsOf(run), mayHaveSucceeded(failure))
-    : failure;
+  const last = isPending ? withPendingCancellation(failure, mayHaveSucceeded(failure)) : failure;
   return withCanceller(last, segment.cancelledBy);
 }
 
@@ -760,6 +755,7 @@ function passCheckpoint(
     // apply.
     on5xx: undefined,
     on4xx: undefined,
+    failsOn4xx: undefined,
     warnings: undefined,
     requestLog: now.requestLogOf(run, answer),
     keyedRequests: now.keyedRequestsOf(run, answer),

@@ -57,6 +57,11 @@ export class Table<T> {
   readonly #definition: TableDefinition<T>;
   readonly #codec: Codec<T>;
   readonly #records = new Map<string, T>();
+  /**
+   * For a table with copies, the records as they are stored. A copy gets these bytes instead of the migrated
+   * records, which a machine of the last release could not read.
+   */
+  readonly #stored = new Map<string, Uint8Array>();
   readonly #listeners = new Set<() => void>();
   readonly #inTurn = oneAtATime();
   readonly #loaded = Promise.withResolvers<undefined>();
@@ -75,7 +80,7 @@ export class Table<T> {
     // Other spaces run on the controller alone.
     if (name === undefined || space !== MAIN_SPACE) return;
     this.#replication = new Replication(machines, cluster.ports.timers, name, {
-      whole: () => this.#encode(this.#records),
+      whole: () => [...this.#stored],
       apply: this.#apply,
     });
   }
@@ -260,7 +265,10 @@ export class Table<T> {
     const { rankOf } = this.#definition;
     const decoded: [string, T][] = [];
     if (isWhole) this.#records.clear();
+    if (isWhole) this.#stored.clear();
     for (const [key, bytes] of changes) {
+      if (bytes === null) this.#stored.delete(key);
+      else if (this.#replication !== undefined) this.#stored.set(key, Uint8Array.from(bytes));
       try {
         if (bytes === null) this.#records.delete(key);
         else decoded.push([key, this.#codec.decode(bytes)]);

@@ -5,23 +5,26 @@
 import {
   eventFunctionOf,
   hasDefault,
+  isBlockPort,
   type OpenedPorts,
   parameterOf,
   type PlannedNode,
 } from '@stormglass/core';
 import type { OpenPorts, Port } from './open-ports.ts';
 
-/** Both can be true, because one value goes to all ports of the same name in a sub-DAG. */
+/** All can be true, because one value goes to all ports of the same name in a sub-DAG. */
 interface Need {
   readonly hasValue: boolean;
   readonly lacksValue: boolean;
+  /** The value comes from a DAG, and not only from a parameter's default. */
+  readonly isSetByDag: boolean;
 }
 
 const needs = new WeakMap<PlannedNode, Map<string, Need>>();
 
 function findNeed(planned: PlannedNode, port: string): Need {
   const { node, subDag } = planned;
-  if (hasDefault(node, port)) return { hasValue: true, lacksValue: false };
+  if (hasDefault(node, port)) return { hasValue: true, lacksValue: false, isSetByDag: true };
   if (subDag !== undefined) {
     const inner = subDag.ports.flatMap((innerPort) => {
       const innerNode = innerPort.name === port ? subDag.plan.get(innerPort.node) : undefined;
@@ -30,13 +33,15 @@ function findNeed(planned: PlannedNode, port: string): Need {
     return {
       hasValue: inner.some(({ hasValue }) => hasValue),
       lacksValue: inner.some(({ lacksValue }) => lacksValue),
+      isSetByDag: inner.some(({ isSetByDag }) => isSetByDag),
     };
   }
-  if (node.wait !== undefined) return { hasValue: port === 'until', lacksValue: false };
+  if (node.wait !== undefined)
+    return { hasValue: port === 'until', lacksValue: false, isSetByDag: port === 'until' };
   // A handler's event is the request, so it always comes from the caller, even if the parameter is optional.
   const lacksValue =
     parameterOf(planned, port)?.required === true || eventFunctionOf(planned, port) !== undefined;
-  return { hasValue: !lacksValue, lacksValue };
+  return { hasValue: !lacksValue, lacksValue, isSetByDag: false };
 }
 
 /** Cached, because many nodes may run the same sub-DAG and every request needs this. */
@@ -52,7 +57,7 @@ export const nameOfPort = ({ node, name }: Pick<Port, 'node' | 'name'>): string 
   `${node}.${name}`;
 
 /** Whether the endpoint itself gives the port its value: the whole request, or a parameter of the path. */
-export const isOfEndpoint = ({ name }: Port, path: string): boolean =>
+const isOfEndpoint = ({ name }: Port, path: string): boolean =>
   name === 'request' || path.includes(`{${name}}`) || path.includes(`{${name}+}`);
 
 /**
@@ -62,14 +67,20 @@ export const isOfEndpoint = ({ name }: Port, path: string): boolean =>
 export const isAmbiguous = ({ isClosed, planned, name }: Port): boolean =>
   isClosed === true && needOf(planned, name).lacksValue;
 
+function isOpened(port: Port, opened: OpenedPorts): boolean {
+  if (opened === 'defaults') return !needOf(port.planned, port.name).isSetByDag;
+  return opened === '*' || opened.includes(nameOfPort(port));
+}
+
 /** @param path the endpoint's path */
-export function withClosedPorts(all: OpenPorts, path: string, opened: OpenedPorts): OpenPorts {
-  if (opened === '*' || all.target.kind !== 'dag') return all;
-  const isClosed = (port: Port): boolean =>
-    port.fixed === undefined &&
+export function withClosedPorts(all: OpenPorts, path: string, opened: OpenedPorts = []): OpenPorts {
+  const keepsValue = (port: Port): boolean =>
+    all.target.kind === 'dag' &&
     needOf(port.planned, port.name).hasValue &&
     !isOfEndpoint(port, path) &&
-    !opened.includes(nameOfPort(port));
+    !isOpened(port, opened);
+  const isClosed = (port: Port): boolean =>
+    port.fixed === undefined && (keepsValue(port) || isBlockPort(port.planned, port.name));
   return {
     ...all,
     ports: all.ports.map((port) => (isClosed(port) ? { ...port, isClosed: true } : port)),
@@ -83,11 +94,15 @@ export function warningsOfIgnored(
 ): string[] {
   const isTaken = (name: string): boolean =>
     ports.some((port) => port.name === name && port.isClosed !== true && port.fixed === undefined);
-  return ports
-    .filter(({ name, isClosed }) => isClosed === true && isSent(name) && !isTaken(name))
-    .map(
-      (port) =>
-        `The request's field ${port.name} is ignored, since the port ${nameOfPort(port)} is closed. ` +
-        `If callers may choose its value, add "open": ["${nameOfPort(port)}"] to the trigger.`,
-    );
+  return (
+    ports
+      .filter(({ name, isClosed }) => isClosed === true && isSent(name) && !isTaken(name))
+      // Blocks read a request's fields from the start, whatever their names.
+      .filter(({ planned, name }) => !isBlockPort(planned, name))
+      .map(
+        (port) =>
+          `The request's field ${port.name} is ignored, since the port ${nameOfPort(port)} is closed. ` +
+          `If callers may choose its value, add "open": ["${nameOfPort(port)}"] to the trigger.`,
+      )
+  );
 }

@@ -5,13 +5,7 @@
  * One atomic write turns saved notices into counts, and another turns a count into a run. So a crash neither
  * loses a failure of an accepted run nor counts it twice.
  */
-import {
-  errorOfFailure,
-  type InvocationId,
-  invocationLevel,
-  MAIN_SPACE,
-  settingOf,
-} from '@stormglass/core';
+import { errorOfFailure, type InvocationId, invocationLevel, MAIN_SPACE } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -84,7 +78,7 @@ export class FailureTriggers {
     deps.invocations.accepted.notices.watch({
       of: (ids, hasSucceeded = false) =>
         this.#enabled()
-          .filter((trigger) => !hasSucceeded || settingOf(trigger, 'toldOfSucceeded'))
+          .filter(({ failure }) => !hasSucceeded || failure?.status === 'any')
           .flatMap(({ id, failure }) =>
             failure?.of === undefined || ids.includes(failure.of.id) ? id : [],
           ),

@@ -17,7 +17,7 @@ import { TABLES } from '../tables/all-tables.ts';
 import type { Mark } from '../tables/records.ts';
 import { Table } from '../tables/table.ts';
 import type { Trigger } from '../tables/trigger-record.ts';
-import { type Failure, type InvocationId, must, settingOf, succeed } from '@stormglass/core';
+import { type Failure, type InvocationId, must, succeed } from '@stormglass/core';
 import { CLOCK_JUMP_WAIT_MS, CLOCK_OFF_MS_MIN, ignoreRefusal } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { ambiguousZoneOf, type DueTimes, dueTimesOf, prepareDueTimes } from './due-times.ts';
@@ -347,9 +347,7 @@ export class Schedules implements ScheduleHooks {
     const { triggers, invocations } = this.#deps;
     const { trigger } = plan;
     const time = isoTimeOf(dueMs);
-    const siteUrl = settingOf(trigger, 'publicAddress')
-      ? this.#deps.endpoints?.urlOf?.({})
-      : undefined;
+    const siteUrl = trigger.publicAddress === true ? this.#deps.endpoints?.urlOf?.({}) : undefined;
     const bound = triggers.bind(trigger, ({ name, eventOf }) => {
       if (eventOf !== undefined)
         return JSON.stringify(

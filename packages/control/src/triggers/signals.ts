@@ -46,7 +46,7 @@ type Cancelled = Map<InvocationId, InvocationId>;
 
 type Resume = NonNullable<SignalNote['resume']>;
 
-/** The reasons for which a resume puts its sender into *To do*. Edition 2027 has exactly these. */
+/** The reasons for which a resume puts its sender into *To do*. */
 export const missedResumeReasons = [
   'several runs have this name',
   'no run with this name was in progress',

@@ -1,7 +1,7 @@
 /**
  * The ports of a trigger's target, each with the trigger's own value, or closed to the endpoint's caller.
  */
-import { type Result, settingOf, succeed, type TriggerSettings } from '@stormglass/core';
+import { type Result, succeed, type TriggerSettings } from '@stormglass/core';
 import type { Argument } from '@stormglass/runtime';
 import type { Lookup } from '../catalog/invoked-names.ts';
 import type { Definition, DefinitionKind } from '../protocol/program.ts';
@@ -41,6 +41,6 @@ export function portsOfTrigger(
     fixed.size === 0 ? undefined : (node, name) => fixed.get(`${isDag ? node : ''} ${name}`),
   );
   return all.ok && trigger.http !== undefined
-    ? succeed(withClosedPorts(all.value, trigger.http.path, settingOf(trigger, 'open')))
+    ? succeed(withClosedPorts(all.value, trigger.http.path, trigger.open))
     : all;
 }

@@ -5,10 +5,8 @@ import type { TriggerDetail } from '@stormglass/contract';
 import {
   type DeclarationWarning,
   functionForms,
-  hasDefault,
   ineffective,
-  type PlannedNode,
-  settingOf,
+  isBlockPort,
   warningsOfPath,
   warningsOfPrefix,
   warningsOfUntil,
@@ -16,7 +14,7 @@ import {
 import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
 import type { Lookup } from '../catalog/invoked-names.ts';
 import { warningsOfWatching } from '../catalog/setting-warnings.ts';
-import { isAmbiguous, isOfEndpoint, nameOfPort } from './closed-ports.ts';
+import { isAmbiguous, nameOfPort } from './closed-ports.ts';
 import type { OpenPorts } from './open-ports.ts';
 import { parseRequestPath } from './request-path.ts';
 import { fixedArgumentsOf, portsOfTrigger } from './trigger-ports.ts';
@@ -58,43 +56,6 @@ function authLevelWarningOf({ ports }: OpenPorts): string | undefined {
   return undefined;
 }
 
-/**
- * Whether the DAG itself sets this port's value or time, including inside a sub-DAG. A default of `null` only
- * makes a port optional.
- * @param seen the inner nodes already checked for this port, because many nodes may run the same sub-DAG
- */
-function isSetByDag(planned: PlannedNode, port: string, seen = new Set<PlannedNode>()): boolean {
-  if (seen.has(planned)) return false;
-  seen.add(planned);
-  const { node, subDag } = planned;
-  if (node.wait !== undefined && port === 'until') return true;
-  if (hasDefault(node, port) && node.arguments?.[port] !== null) return true;
-  return (subDag?.ports ?? []).some((innerPort) => {
-    const inner = innerPort.name === port ? subDag?.plan.get(innerPort.node) : undefined;
-    return inner !== undefined && isSetByDag(inner, port, seen);
-  });
-}
-
-/** For a public endpoint: warns about the DAG's values that a request can override. */
-function overrideWarningOf({ ports }: OpenPorts, path: string): string | undefined {
-  const open = ports.filter(
-    (port) =>
-      port.fixed === undefined &&
-      port.eventOf === undefined &&
-      !isOfEndpoint(port, path) &&
-      isSetByDag(port.planned, port.name),
-  );
-  const [first] = open;
-  if (first === undefined) return undefined;
-  const names = open.slice(0, 5).map(({ node, name }) => `${name} of ${node}`);
-  const more = open.length > names.length ? ` and ${open.length - names.length} more` : '';
-  const ofUntil = open.some(({ name }) => name === 'until') ? " A wait's until takes null." : '';
-  return (
-    `Any caller can set ${names.join(', ')}${more}, as with ?${first.name}=… in the address. ` +
-    `If the caller must not choose a value, fix it in the trigger's "arguments".${ofUntil}`
-  );
-}
-
 const MEMBERS_OF_CHANGE: ReadonlySet<string> = new Set(['key', 'value', 'by', 'cause', 'before']);
 
 /** By the port that a kind of trigger fills: what starts its runs, and what the port gets. */
@@ -130,14 +91,7 @@ function portWarningOf(
 }
 
 /** The settings that a trigger of this kind does not read. */
-function misplacedIn({
-  http,
-  schedule,
-  dag,
-  open,
-  publicAddress,
-  decodeCharset,
-}: Body): DeclarationWarning[] {
+function misplacedIn({ http, schedule, dag, open, publicAddress }: Body): DeclarationWarning[] {
   return [
     open !== undefined &&
       (http && dag) === undefined &&
@@ -145,7 +99,6 @@ function misplacedIn({
     publicAddress !== undefined &&
       (http ?? schedule) === undefined &&
       '"publicAddress" is only for an endpoint or a schedule.',
-    decodeCharset !== undefined && http === undefined && '"decodeCharset" is only for an endpoint.',
   ].flatMap((finding) => (finding === false ? [] : ineffective('misplaced-setting', finding)));
 }
 
@@ -163,7 +116,9 @@ function warningsOfIdempotencyKey({
 }
 
 function warningsOfPorts({ ports, target }: OpenPorts, { open, http }: Body): DeclarationWarning[] {
-  const fillable = ports.filter(({ fixed }) => fixed === undefined).map(nameOfPort);
+  const fillable = ports
+    .filter(({ fixed, planned, name }) => fixed === undefined && !isBlockPort(planned, name))
+    .map(nameOfPort);
   const opened = Array.isArray(open) && http !== undefined && target.kind === 'dag' ? open : [];
   const known = fillable.slice(0, PORTS_NAMED_MAX).join(', ') || 'none';
   return [
@@ -209,8 +164,6 @@ export function reviewOfTrigger(
   const { http, key, schedule, failure } = body;
   const open = portsIn(body, space);
   const isPublic = open !== undefined && http?.auth === 'none';
-  // An explicit `open` means that the author has chosen what callers may set.
-  const opensUnasked = body.open === undefined && settingOf(body, 'open') === '*';
   const warnings = [
     key && warningsOfPrefix(key.prefix, 'start a run'),
     open && formWarningOf(open),
@@ -218,7 +171,6 @@ export function reviewOfTrigger(
     open && failure && portWarningOf(open, 'failure'),
     failure && warningsOfWatching(failure, space),
     isPublic ? authLevelWarningOf(open) : undefined,
-    isPublic && opensUnasked ? overrideWarningOf(open, http.path) : undefined,
     http && warningsOfIdempotencyKey(http),
     open && warningsOfPorts(open, body),
     misplacedIn(body),

@@ -2,7 +2,7 @@
  * The triggers of a space. They are saved under the catalog's lock, so a target cannot be deleted between a
  * trigger's validation and its save. On a cluster's other machines, this is a read-only copy.
  */
-import type { ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
+import type { HttpTrigger, ScheduleTrigger, TriggerDetail } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import type { Definition, DefinitionKind } from '../protocol/program.ts';
@@ -23,6 +23,7 @@ import {
   succeed,
   triggerSettingsOf,
   versionConflict,
+  withTriggerDefaults,
 } from '@stormglass/core';
 import { type Catalog, notFound, NOUNS } from '../catalog/catalog.ts';
 import { idOf, newId, newNonce } from '../catalog/definitions.ts';
@@ -76,6 +77,22 @@ function argumentsOf({ arguments: text }: Trigger): Readonly<Record<string, unkn
   const parsed: unknown = text === undefined ? undefined : JSON.parse(text);
   return isRecord(parsed) ? parsed : undefined;
 }
+
+type StoredHttp = NonNullable<Trigger['http']>;
+
+const storedHttpOf = ({
+  rollbackOn5xx = true,
+  rollbackOn4xx,
+  ...http
+}: HttpTrigger): StoredHttp => ({
+  ...http,
+  rollbackOn5xx,
+  rollbackOn4xx: rollbackOn4xx ?? true,
+  ...(rollbackOn4xx === undefined && { failsOn4xx: true }),
+});
+
+const statedHttpOf = ({ failsOn4xx, rollbackOn4xx, ...http }: StoredHttp): HttpTrigger =>
+  failsOn4xx ? http : { ...http, rollbackOn4xx };
 
 export function routeOf({ http }: Pick<NamedBody, 'http'>): string | undefined {
   const parsed = http && parsePath(http.path);
@@ -146,12 +163,13 @@ export class Triggers {
   /** The trigger with the name that its target has now. */
   withTargetName(trigger: Trigger): Trigger {
     const { name } = this.#targetOf(trigger) ?? trigger.target;
-    const of = trigger.failure?.of;
+    const { failure } = trigger;
+    const of = failure?.of;
     const watched = of && { ...of, name: (this.#deps.catalog.of(of.kind).newest(of) ?? of).name };
     return {
       ...trigger,
       target: { ...trigger.target, name },
-      ...(watched && { failure: { of: watched } }),
+      ...(failure && watched && { failure: { ...failure, of: watched } }),
     };
   }
 
@@ -164,10 +182,13 @@ export class Triggers {
     const { target, http, schedule, key, failure, consistency, enabled } = trigger;
     return {
       [target.kind]: target.name,
-      http,
+      http: http && statedHttpOf(http),
       schedule,
       key,
-      failure: failure && { ...(failure.of && { [failure.of.kind]: failure.of.name }) },
+      failure: failure && {
+        ...(failure.of && { [failure.of.kind]: failure.of.name }),
+        ...(failure.status === 'failed' && { status: failure.status }),
+      },
       arguments: argumentsOf(trigger),
       consistency,
       ...triggerSettingsOf(trigger),
@@ -322,13 +343,15 @@ export class Triggers {
       savedAtMs: nowMs(),
       dueAfterMs: schedule && (continues ? before.dueAfterMs : nowMs()),
       target: must(this.#referenceTo(body), 'it was checked'),
-      http,
+      http: http && storedHttpOf(http),
       schedule,
       key,
-      ...(failure && { failure: { of: this.#referenceTo(failure) } }),
+      ...(failure && {
+        failure: { of: this.#referenceTo(failure), status: failure.status ?? 'any' },
+      }),
       arguments: body.arguments && JSON.stringify(body.arguments),
       consistency,
-      ...triggerSettingsOf(body),
+      ...triggerSettingsOf(withTriggerDefaults(body)),
       enabled,
     };
   }

@@ -87,7 +87,7 @@ export const cloudMembers = {
   update: {
     type: '(key: string, change: (value: Value | undefined) => Value, options?: { ttlMs?: number, keepTtl?: boolean }): Promise<Value>',
     description:
-      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again. With keepTtl the new value expires when the old one would have.',
+      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again. The new value expires when the old one would have, unless you pass ttlMs, or keepTtl: false.',
     example: "await cloud.update('visits', (count = 0) => count + 1)",
   },
   putIfAbsent: {

@@ -58,7 +58,7 @@ export const pythonCloudMembers = {
     name: 'update',
     type: '(key: str, change: Callable[[Any], Any], default: Any = None, *, ttl_ms: float | None = None, keep_ttl: bool | None = None) -> Any',
     description:
-      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again. With keep_ttl the new value expires when the old one would have.',
+      'Puts change(value) and returns it. No update is lost, at any level: if the key has changed by the commit, the run starts again. The new value expires when the old one would have, unless you pass ttl_ms, or keep_ttl=False.',
     example: 'cloud.update("visits", lambda count: count + 1, 0)',
   },
   putIfAbsent: {

@@ -1,62 +1,33 @@
 /**
- * The declarations that can never take effect (docs/reference/editions.md#ineffective-declarations). Saving
- * one gives a warning, and a deploy refuses it if the definition has an edition. Do not list a declaration
- * here if it might take effect in some case.
+ * The declarations that can never take effect (docs/reference/deploying.md#ineffective-declarations). Saving
+ * one gives a warning, and a deploy refuses it. Do not list a declaration here if it might take effect in
+ * some case.
  */
 import { msOfIsoTime } from '../text/iso-time.ts';
 import { VALUE_FIELD, type KeyIndex } from '../query/key-index.ts';
 import { findPathError } from '../text/value-path.ts';
 import type { DagShape } from './dag-shape.ts';
 import type { FunctionDefinition } from './dag.ts';
-import { type Edition, settingOf } from './editions.ts';
 import type { DagSettings, FunctionSettings } from './settings.ts';
 import { describeCondition, describeDagProblem, findConditionWarnings } from './validate-dag.ts';
 import { warningOfWhen } from './on-failure.ts';
 
-interface Row {
-  readonly remedy: string;
-  readonly refusedFrom: Edition;
-}
+/** By the declaration's id, which is public. The command line detects two more kinds. */
+const REMEDIES = {
+  'unreadable-path':
+    'Write it as in items[0].sku. Put a name with special characters in quotes, as in ["-at"].',
+  'pattern-as-prefix': 'Use the characters before the pattern as the prefix.',
+  'invalid-condition': 'Correct the condition.',
+  'invalid-until': 'Write a time such as "2030-01-31T12:00:00Z", or give the wait a "timeoutMs".',
+  'ignored-time-zone':
+    "Name the zone where a date is formatted, with timeZone or Python's ZoneInfo, and call the variable TIME_ZONE.",
+  'misplaced-setting': 'Remove it.',
+  'unknown-port': 'Correct the name, or remove it.',
+  'unfilled-port': 'Give it a default, or a value in the trigger\'s "arguments".',
+  'ambiguous-port': 'Rename one of the two parameters, or name the port in the trigger\'s "open".',
+};
 
-/**
- * The ids are public. The last two are detected by the command line, and a test checks its copy against this
- * table.
- */
-export const ineffectiveDeclarations = {
-  'unreadable-path': {
-    remedy:
-      'Write it as in items[0].sku. Put a name with special characters in quotes, as in ["-at"].',
-    refusedFrom: 2027,
-  },
-  'pattern-as-prefix': {
-    remedy: 'Use the characters before the pattern as the prefix.',
-    refusedFrom: 2027,
-  },
-  'invalid-condition': { remedy: 'Correct the condition.', refusedFrom: 2027 },
-  'invalid-until': {
-    remedy: 'Write a time such as "2030-01-31T12:00:00Z", or give the wait a "timeoutMs".',
-    refusedFrom: 2027,
-  },
-  'ignored-time-zone': {
-    remedy:
-      "Name the zone where a date is formatted, with timeZone or Python's ZoneInfo, and call the variable TIME_ZONE.",
-    refusedFrom: 2027,
-  },
-  'misplaced-setting': { remedy: 'Remove it.', refusedFrom: 2027 },
-  'unknown-port': { remedy: 'Correct the name, or remove it.', refusedFrom: 2027 },
-  'unfilled-port': {
-    remedy: 'Give it a default, or a value in the trigger\'s "arguments".',
-    refusedFrom: 2027,
-  },
-  'ambiguous-port': {
-    remedy: 'Rename one of the two parameters, or name the port in the trigger\'s "open".',
-    refusedFrom: 2027,
-  },
-  'unusable-packages': { remedy: 'Correct that file.', refusedFrom: 2027 },
-  'misplaced-file': { remedy: 'Rename it, or move it away.', refusedFrom: 2027 },
-} as const satisfies Record<string, Row>;
-
-type DeclarationId = keyof typeof ineffectiveDeclarations;
+type DeclarationId = keyof typeof REMEDIES;
 
 /**
  * A warning reported when a definition is saved. Only warnings about ineffective declarations have an `id`.
@@ -66,18 +37,15 @@ export interface DeclarationWarning {
   readonly detail: string;
 }
 
-/** @param finding a sentence that describes the problem; the row's remedy is appended to it */
+/** @param finding a sentence that describes the problem; the remedy is appended to it */
 export const ineffective = (id: DeclarationId, finding: string): DeclarationWarning => ({
   id,
-  detail: `${finding} ${ineffectiveDeclarations[id].remedy}`,
+  detail: `${finding} ${REMEDIES[id]}`,
 });
 
-const rows: ReadonlyMap<string | undefined, Row> = new Map(Object.entries(ineffectiveDeclarations));
-
 /** Whether a deploy refuses the definition for this warning. */
-export const isRefusedIn = ({ edition }: DagSettings, { id }: DeclarationWarning): boolean =>
-  settingOf({ edition }, 'ineffectiveDeclarations') === 'fail' &&
-  (edition ?? 0) >= (rows.get(id)?.refusedFrom ?? Infinity);
+export const isIneffective = ({ id = '' }: DeclarationWarning): boolean =>
+  Object.hasOwn(REMEDIES, id);
 
 /** @param what names the field that has the path, and begins a sentence */
 export function warningsOfPath(what: string, path: string | undefined): DeclarationWarning[] {

@@ -6,7 +6,6 @@ import type { Failure } from '../base/failure.ts';
 import type { EncodedValue, InvocationId } from '../base/ids.ts';
 import { conditionOf, parseCondition } from './condition.ts';
 import type { DagNode, Parameter } from './dag.ts';
-import { settingOf, type WithEdition } from './editions.ts';
 import { evaluate } from './expression.ts';
 import type { SignatureOf } from './signature.ts';
 import { errorOfFailure } from './taken-edges.ts';
@@ -103,15 +102,9 @@ export const cancellationAfter = ({
  * @param mayHaveCommitted whether the run's writes may have committed, in which case no handler must undo its
  * work
  */
-export function withPendingCancellation(
-  failure: Failure,
-  target: WithEdition,
-  mayHaveCommitted: boolean,
-): Failure {
+export function withPendingCancellation(failure: Failure, mayHaveCommitted: boolean): Failure {
   if (failure.type === 'cancelled') return failure;
-  return settingOf(target, 'pendingCancellation') === 'cancel' && !mayHaveCommitted
-    ? cancellationAfter(failure)
-    : { ...failure, cancellationPending: true };
+  return mayHaveCommitted ? { ...failure, cancellationPending: true } : cancellationAfter(failure);
 }
 
 /** Adds the run that called `cloud.cancel` to the message of a cancellation. */

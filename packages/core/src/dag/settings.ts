@@ -1,11 +1,27 @@
 /**
- * One table of the settings of functions and DAGs, and one of the settings of triggers. Code that copies,
- * compares or displays a definition iterates over these tables, so that it cannot miss a setting.
+ * One table of the settings of functions and DAGs. Code that copies, compares or displays a definition
+ * iterates over this table, so that it cannot miss a setting.
  */
 import type { DagName, FunctionName, NodeId } from '../base/ids.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
 import { compareTexts } from '../text/text-order.ts';
-import type { AnnotationRule, MismatchRule } from './editions.ts';
+
+/**
+ * Which arguments of a Python function are converted to their annotated type: all, only plain strings from an
+ * endpoint, or none.
+ */
+export const annotationRules = ['convert', 'endpoints', 'ignore'] as const;
+export type AnnotationRule = (typeof annotationRules)[number];
+
+/**
+ * Whether to stop or send a request with an idempotency key that conflicts with an earlier request of its
+ * run.
+ */
+export const mismatchRules = ['stop', 'send'] as const;
+export type MismatchRule = (typeof mismatchRules)[number];
+
+/** The values of the settings that a function or a DAG does not state. */
+export const DEFAULT_SETTINGS = { onMismatch: 'stop', annotations: 'convert' } as const;
 
 /** A limit for one percentile of the latency. With a `rate`, in calls a second, it is an SLA. */
 export interface Objective {
@@ -34,8 +50,6 @@ export interface RunLimit {
 
 /** The settings that both functions and DAGs have. */
 export interface SharedSettings {
-  /** Chooses the defaults of editions.ts. */
-  readonly edition?: number | undefined;
   readonly objective?: Objective | undefined;
   readonly onFailure?: OnFailure | undefined;
   readonly limits?: RunLimit[] | undefined;
@@ -74,15 +88,6 @@ export interface FunctionSettings extends SharedSettings {
   readonly locked?: boolean | undefined;
 }
 
-export interface TriggerSettings {
-  /** Chooses the defaults of editions.ts. */
-  readonly edition?: number | undefined;
-  /** The ports that the caller of a DAG's endpoint may fill although they have a value, as `node.port`. */
-  readonly open?: '*' | string[] | undefined;
-  readonly publicAddress?: boolean | undefined;
-  readonly decodeCharset?: boolean | undefined;
-}
-
 export type SettingName = keyof FunctionSettings | keyof DagSettings;
 
 interface Setting {
@@ -96,7 +101,6 @@ interface Setting {
 
 /** The settings are listed in the order in which they are exported. */
 const settingTable: Readonly<Record<SettingName, Setting>> = {
-  edition: { label: 'edition' },
   runName: { label: 'run name' },
   objective: { label: 'objective' },
   onFailure: { label: 'on failure' },
@@ -110,24 +114,6 @@ const settingTable: Readonly<Record<SettingName, Setting>> = {
   annotations: { label: 'annotations' },
   locked: { label: 'locked' },
 };
-
-const triggerSettingTable: Readonly<Record<keyof TriggerSettings, true>> = {
-  edition: true,
-  open: true,
-  publicAddress: true,
-  decodeCharset: true,
-};
-
-/**
- * The settings that a trigger sets explicitly. An empty `open` counts, because it closes ports even without
- * an edition.
- */
-export const triggerSettingsOf = (trigger: TriggerSettings): TriggerSettings =>
-  Object.fromEntries(
-    Object.entries(trigger).filter(
-      ([name, value]) => value !== undefined && Object.hasOwn(triggerSettingTable, name),
-    ),
-  );
 
 const isSettingName = (name: string): name is SettingName => Object.hasOwn(settingTable, name);
 
@@ -159,16 +145,24 @@ export function sortedSettingsOf<T extends AnySettings>(definition: T) {
   return settings;
 }
 
-/** A canonical string that is the same for equal settings. */
+/** Like {@link sortedSettingsOf}, without the settings that only state their default. */
+export const changedSettingsOf = (definition: AnySettings): AnySettings =>
+  Object.fromEntries(
+    Object.entries(sortedSettingsOf(definition)).filter(
+      ([name, value]) => value !== Reflect.get(DEFAULT_SETTINGS, name),
+    ),
+  );
+
+/** A canonical string that is the same for settings with the same effect. */
 export const settingsTextOf = (definition: AnySettings): string =>
-  canonicalJson(sortedSettingsOf(definition));
+  canonicalJson(changedSettingsOf(definition));
 
 export const haveEqualSettings = (a: AnySettings, b: AnySettings): boolean =>
   settingsTextOf(a) === settingsTextOf(b);
 
 /** A line for each setting, or for each entry of its list, as in `limit {"concurrent":1}`. */
 export function settingLinesOf(definition: AnySettings): string[] {
-  const settings = settingsOf(definition);
+  const settings = changedSettingsOf(definition);
   return settingNames.flatMap((name) =>
     (settingTable[name].isWhole && name in settings
       ? [settings[name]]

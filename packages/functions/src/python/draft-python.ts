@@ -8,6 +8,7 @@ import {
   PYTHON_MEMORY_MB_DEFAULT,
 } from '@stormglass/contract';
 import {
+  DEFAULT_SETTINGS,
   fail,
   type Failure,
   type FunctionDefinition,
@@ -74,6 +75,7 @@ export async function draftPython(
     form: body.form,
     ...(form !== 'ports' && { runsAs: form }),
     entry: { exportName },
+    annotations: body.annotations ?? DEFAULT_SETTINGS.annotations,
     files: unlessEmpty(files),
     blobs: unlessEmpty(blobs),
     packages: unlessEmpty(locked.value.packages),

@@ -1,7 +1,8 @@
 /**
  * A function as its fork server gets it (stormglass/preparing.py).
  */
-import { type FunctionDefinition, settingOf } from '@stormglass/core';
+import { type FunctionDefinition, ownMemberOf } from '@stormglass/core';
+import { migrateDefinition } from '@stormglass/migrations';
 import { topLevelOf } from './top-level.ts';
 
 /** Returns JSON text. */
@@ -23,8 +24,8 @@ export function loadOf(
     env: Object.fromEntries(variables),
     form: definition.runsAs ?? 'ports',
     export: definition.entry?.exportName,
-    annotations: settingOf(definition, 'annotations'),
-    inexactValues: settingOf(definition, 'inexactValues'),
+    // A worker does not decode what it is sent, and may be lent to a server of the last release.
+    annotations: ownMemberOf(migrateDefinition(definition), 'annotations'),
     usesCloud: definition.cloudPosition !== undefined,
     leadingImports: topLevelOf(source).leadingImports,
   });

@@ -300,7 +300,7 @@ loop = []
 loop.append(loop)`;
 
   test('become JSON, or are refused with their place', async () => {
-    using f = start(evaluating(head), { edition: 2027 });
+    using f = start(evaluating(head));
     const array = (dtype: string, shape: number[], data: number[]) => ({
       $ndarray: dtype,
       shape,
@@ -368,16 +368,6 @@ loop.append(loop)`;
     ])
       expect((await f.failure({ code })).type, code).toBe('value-too-large');
     expect(f.disposition).toBe('keep');
-  });
-
-  test('without an edition a Decimal is rounded, and the later of two keys wins, each with a warning', async () => {
-    using f = start(evaluating(head));
-    const code = '[decimal.Decimal("10.00") / 3, {"7": 1, "8": 2, 7: 3}]';
-    expect(await f.result({ code })).toEqual([10 / 3, { 7: 3, 8: 2 }]);
-    expect(f.lines).toEqual([
-      expect.stringContaining('lost digits'),
-      expect.stringContaining('later entry'),
-    ]);
   });
 
   test('come back as bytes and arrays, small or large, from their text or their decoded form', async () => {

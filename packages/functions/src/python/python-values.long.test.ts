@@ -247,7 +247,7 @@ def main(code): return eval(code)`;
   };
 
   test("[PY3] refuse a secret's placeholder, and are otherwise unchanged", async () => {
-    using f = start(source, { env, edition: 2027 });
+    using f = start(source, { env });
     for (const code of [
       'hmac.new(KEY, b"x", "sha256")',
       'hmac.new(b"k", digestmod=hashlib.sha1).copy().update(b"x" + KEY)',
@@ -272,16 +272,5 @@ def main(code): return eval(code)`;
       createHmac('sha256', 'k').update('x').digest('hex'),
       ...['sha1', 64, 5, true],
     ]);
-  });
-
-  test('[PY3] without an edition a plain hash of a placeholder only warns, and hmac still refuses', async () => {
-    using f = start(source, { env });
-    const code = '[hashlib.sha256(KEY).hexdigest(), hashlib.new("sha256", KEY).hexdigest()]';
-    const digest = createHash('sha256').update(env.AWS_SECRET_ACCESS_KEY).digest('hex');
-    expect(await f.result({ code })).toEqual([digest, digest]);
-    expect(f.lines).toEqual([expect.stringMatching(/^warn .*placeholder of the secret A_KEY/u)]);
-    expect((await f.failure({ code: 'hmac.new(KEY, b"x", "sha256")' })).detail).toContain(
-      'cloud.hmac',
-    );
   });
 });

@@ -11,7 +11,6 @@ import {
   type ConsistencyLevel,
   type FunctionDefinition,
   invocationLevel,
-  settingOf,
   unsignedPlaceholderOf,
 } from '@stormglass/core';
 import type { CloudReply } from '@stormglass/runtime';
@@ -29,7 +28,6 @@ import { findIndexesError } from '../javascript/testing/memory-queries.ts';
 import { MemoryRun } from '../javascript/testing/memory-run.ts';
 
 interface PythonOptions {
-  readonly edition: number | null;
   readonly secrets: GivenSecrets;
   readonly functions: readonly string[];
   readonly indexes: NonNullable<TestCloudOptions['indexes']>;
@@ -85,7 +83,6 @@ function openCall(path: string, place: Place, name: string, values: object = {})
   const memory = new MemoryCall({
     ...place,
     id,
-    language: 'python',
     // Python makes the `cloud` of a mock, so the mock gets the way to open its call.
     cloudOf:
       (keys, given, part): Callee =>
@@ -133,7 +130,7 @@ const mockNamed =
   (values, open) =>
     typeof open === 'function' ? open(values, name) : undefined;
 
-function openTest(path: string, ofFolder: number | undefined): void {
+function openTest(path: string): void {
   const control = connectTo(path);
   const lists = { started: [], resumed: [], cancelled: [], watched: [] };
   readFrames(control, ([type, sent]) => {
@@ -142,31 +139,19 @@ function openTest(path: string, ofFolder: number | undefined): void {
       new OutgoingFrame().send(control, ...taken);
       return;
     }
-    const {
-      secrets,
-      functions,
-      indexes,
-      consistency,
-      after,
-      edition: stated,
-    }: PythonOptions = Object(sent);
-    const edition = stated ?? ofFolder;
+    const { secrets, functions, indexes, consistency, after }: PythonOptions = Object(sent);
     const optionsError = allLevels.includes(consistency)
       ? findIndexesError(indexes)
       : `consistency must be one of ${allLevels.join(', ')}`;
     if (optionsError !== undefined) {
-      new OutgoingFrame().send(control, JSON.stringify(`${optionsError}.`), 'null');
+      new OutgoingFrame().send(control, JSON.stringify(`${optionsError}.`));
       return;
     }
-    new OutgoingFrame().send(
-      control,
-      'null',
-      JSON.stringify(settingOf({ edition }, 'inexactValues')),
-    );
+    new OutgoingFrame().send(control, 'null');
     const keys = keysOfTests.get(after ?? path) ?? keysOfTests.get(path) ?? new MemoryKeys();
     keysOfTests.set(path, keys);
     const mocks = Object.fromEntries(functions.map((name) => [name, mockNamed(name)]));
-    const given = { secrets, functions: mocks, indexes, edition, ...lists };
+    const given = { secrets, functions: mocks, indexes, ...lists };
     const run = new MemoryRun(invocationLevel(consistency, undefined));
     lastRun += 1;
     void openCall(
@@ -177,12 +162,9 @@ function openTest(path: string, ofFolder: number | undefined): void {
   });
 }
 
-/**
- * Ends the process with its input, so that it never outlives the tests.
- * @param edition that of a test which names none
- */
-export function servePython(edition?: number): void {
+/** Ends the process with its input, so that it never outlives the tests. */
+export function servePython(): void {
   createInterface(process.stdin)
-    .on('line', (path) => openTest(path, edition))
+    .on('line', openTest)
     .on('close', () => process.exit());
 }

@@ -20,6 +20,7 @@ import {
   verdictText,
 } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, printable } from '@stormglass/core';
+import { migrateExperiment } from '@stormglass/migrations';
 import { bundleLab } from './bundle-lab.ts';
 import { callInIsolate } from './call-in-isolate.ts';
 import type { LabCall } from './isolated/isolated-lab.ts';
@@ -137,7 +138,7 @@ async function search(experiment: Experiment, isAtAllLevels: boolean): Promise<n
 
 /** Returns the exit code. Rejects with an error that names the cause if the experiment cannot be played. */
 export async function reportExperiment(data: unknown, options: ReportOptions): Promise<number> {
-  const parsed = savedExperiment.safeParse(data);
+  const parsed = savedExperiment.safeParse(migrateExperiment(data));
   if (!parsed.success) {
     const [issue] = parsed.error.issues;
     throw new Error(`${issue?.path.join('.')}: ${issue?.message}`);

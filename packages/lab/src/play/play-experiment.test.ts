@@ -72,12 +72,12 @@ describe('a play', () => {
     expect(stored(await play(base, ...lines, 'wait 600'))).toEqual({ k: 1 });
   });
 
-  test("follows a function's edition", async () => {
+  test('keeps the expiry of a value that is updated', async () => {
     const a = `(cloud) => { await cloud.put('l', 2, { ttlMs: 500 }); return cloud.update('l', () => 3) }`;
-    const old = experimentOf({ a });
-    const functions = old.functions.map((fn) => ({ ...fn, edition: 2027 }));
-    expect(results(await finish(old))).toEqual({ a: 3 });
-    expect((await finish({ ...old, functions })).runs[0]?.error?.detail).toContain('keepTtl');
+    const base = experimentOf({ a });
+    const lines = linesOf((await finish(base)).steps);
+    expect(stored(await play(base, ...lines, 'wait 400'))).toEqual({ l: 3 });
+    expect(stored(await play(base, ...lines, 'wait 600'))).toEqual({});
   });
 
   test('keeps only the flushed writes of a run that fails', async () => {

@@ -108,9 +108,8 @@ function definitionOf(source: LabFunction, code: LabCode): FunctionDefinition {
     const position = line === undefined ? '' : ` (line ${line} of ${file ?? 'its source'})`;
     throw new Error(`The function ${source.name} cannot run${position}: ${detail}`);
   }
-  const definition = { ...defined.value, edition: source.edition };
-  definedFunctions.set(source, definition);
-  return definition;
+  definedFunctions.set(source, defined.value);
+  return defined.value;
 }
 
 /** Throws an error that names the first problem. */
@@ -201,22 +200,13 @@ function cachesOf({ caches, setup, workers }: Experiment): Experiment['caches'] 
   );
 }
 
-const dagOf = ({
-  name,
-  version = 1,
-  nodes,
-  edges,
-  timeoutMs,
-  onFailure,
-  edition,
-}: LabDag): Dag => ({
+const dagOf = ({ name, version = 1, nodes, edges, timeoutMs, onFailure }: LabDag): Dag => ({
   name,
   version,
   nodes,
   edges,
   timeoutMs,
   onFailure,
-  edition,
 });
 
 function checkDag({ name, nodes, edges }: Dag, { functions, dags }: Definitions): void {

@@ -3,7 +3,7 @@ import type { DagBody, FunctionArtifact, FunctionDetail } from '@stormglass/cont
 import type { ExperimentInput } from '@stormglass/contract/lab';
 
 type Field = 'name' | 'source' | 'language' | 'timeoutMs' | 'files' | 'env' | 'parameters';
-type Setting = 'onFailure' | 'edition' | 'export' | 'form' | 'runsAs' | 'project';
+type Setting = 'onFailure' | 'export' | 'form' | 'runsAs' | 'project';
 
 /** A function as the Lab needs it. The Lab cannot build, so one that imports brings its artifact. */
 export type BuiltFunction = Pick<FunctionDetail, Field | Setting> & {
@@ -21,7 +21,7 @@ interface Callees {
  */
 const labDagOf = (
   name: string,
-  { nodes, edges, layout, timeoutMs, onFailure, edition, consistency }: DagBody,
+  { nodes, edges, layout, timeoutMs, onFailure, consistency }: DagBody,
 ) => ({
   name,
   nodes,
@@ -29,7 +29,6 @@ const labDagOf = (
   layout,
   timeoutMs,
   ...(onFailure && { onFailure }),
-  ...(edition && { edition }),
   ...(consistency && { consistency }),
 });
 
@@ -51,7 +50,6 @@ export const labFunctionOf = ({
   ...(env && { env }),
   ...(artifact && { artifact }),
   ...(how.onFailure && { onFailure: how.onFailure }),
-  ...(how.edition && { edition: how.edition }),
   ...(how.export && { export: how.export }),
   ...(how.form && { form: how.form }),
   ...(how.runsAs === 'ports' && { form: 'ports' as const }),

@@ -50,6 +50,7 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     depth: request.depth,
     on5xx: request.on5xx,
     on4xx: request.on4xx,
+    failsOn4xx: request.failsOn4xx,
     isOfEndpoint: request.isOfEndpoint,
     stream: request.stream,
     watch: request.watch,

@@ -2,6 +2,7 @@
  * Messages to the scheduler from executors, caches, the worker supervisor and the gateway.
  */
 import * as z from 'zod';
+import { responseRules } from '../schemas/response-rules.ts';
 import { allLevels, mismatchRules } from '@stormglass/core';
 import { caughtFailures } from './values/caught-failures.ts';
 import { broughtDefinitions } from './values/dag.ts';
@@ -536,10 +537,7 @@ const schedulerInvoke = z.object({
    * the same stamp.
    */
   secretsStamp: z.string().optional(),
-  /** The handling of a status of 500 or above. Set if the result becomes the response of an HTTP endpoint. */
-  on5xx: z.enum(['roll-back', 'warn']).optional(),
-  /** Likewise for a status of 400 to 499. The run succeeds with either setting. */
-  on4xx: z.enum(['roll-back', 'warn']).optional(),
+  ...responseRules,
   /** An HTTP endpoint started the run, so string arguments may come from a query string or a form. */
   isOfEndpoint: z.boolean().optional(),
   stream: streamMode.optional(),

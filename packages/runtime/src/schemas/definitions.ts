@@ -19,6 +19,7 @@ import {
   type OnFailure,
   type RunLimit,
 } from '@stormglass/core';
+import { migrateDefinition } from '@stormglass/migrations';
 import type { FieldsOf } from './fields-of.ts';
 
 const saved = {
@@ -49,7 +50,6 @@ const objective = z.object({
 });
 
 const sharedSettings = {
-  edition: z.number().optional(),
   objective: objective.optional(),
   onFailure: onFailure.optional(),
   limits: z.array(runLimit).optional(),
@@ -72,19 +72,22 @@ const functionSettings = {
  * schemas, and a change to those must not change the stored format.
  */
 export const dagWith = (dagNode: z.ZodType<DagNode>, dagEdge: z.ZodType<DagEdge>): z.ZodType<Dag> =>
-  z.object({
-    ...saved,
-    name: z.string(),
-    version: z.number(),
-    nodes: z.array(dagNode),
-    edges: z.array(dagEdge),
-    functionIds: z.array(z.string()).optional(),
-    consistency: z.enum(allLevels).optional(),
-    timeoutMs: z.number().optional(),
-    ...sharedSettings,
-    respondWith: z.array(z.string()).optional(),
-    layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
-  } satisfies FieldsOf<Dag>);
+  z.preprocess(
+    migrateDefinition,
+    z.object({
+      ...saved,
+      name: z.string(),
+      version: z.number(),
+      nodes: z.array(dagNode),
+      edges: z.array(dagEdge),
+      functionIds: z.array(z.string()).optional(),
+      consistency: z.enum(allLevels).optional(),
+      timeoutMs: z.number().optional(),
+      ...sharedSettings,
+      respondWith: z.array(z.string()).optional(),
+      layout: z.map(z.string(), z.object({ x: z.number(), y: z.number() })).optional(),
+    } satisfies FieldsOf<Dag>),
+  );
 
 export const functionWithoutSpace = z.object({
   ...saved,

@@ -76,10 +76,10 @@ test('[FIT1] of two committed requests with one key of the program, the service 
   expect(kindsIn(history, [first, sent('retry', 'ben 2', 'other', 1)])).toEqual(['wrong-charge']);
 });
 
-test('[FIT2] in the edition no key of a call leaves with a second request, even in a marked run', () => {
+test('[FIT2] by default no key of a call leaves with a second request, even in a marked run', () => {
   const history = [...RETRIED, BEN, charge('retry', 'ann', 'first-0', 1, false)];
-  expect(kindsIn(history, [], REPORTED)).toEqual([]);
-  expect(kindsIn(history, [], { ...REPORTED, edition: 2027 })).toEqual(['misfit-sent']);
+  expect(kindsIn(history, [], { ...REPORTED, onMismatch: 'send' })).toEqual([]);
+  expect(kindsIn(history, [], { ...REPORTED, onMismatch: undefined })).toEqual(['misfit-sent']);
 });
 
 test('[FIT3] a run over unchanged data is not stopped, and has no entry even after a crash', () => {

@@ -95,10 +95,10 @@ function* ledger(family: Family): Iterable<Wrong> {
       yield ['stray-charge', `has had ${item} done, and has not committed it`];
 }
 
-/** In the edition, `cloud.invocation.key` leaves with a second request only if a person has said so. */
+/** By default, `cloud.invocation.key` leaves with a second request only if a person has said so. */
 function* stopsMismatchedRequests({ step, runs, arrived }: Family): Iterable<Wrong> {
   const first = runs[0]?.id;
-  if (step.edition === undefined || first === undefined) return;
+  if (step.onMismatch === 'send' || first === undefined) return;
   const sending = new Set(
     runs.filter((_, at) => (step.runs[at] ?? step.runs.at(-1))?.sends).map(({ id }) => id),
   );
@@ -177,7 +177,7 @@ const isParallel = (shape: Shape): boolean =>
 
 /** Whether every try of every run makes the same requests, and a service can tell each repeat. */
 function isOrdinary({ step, wasInterrupted }: Family): boolean {
-  const { shape, runs, faults, edition, idempotencyKeys, takesNumbers = false } = step;
+  const { shape, runs, faults, onMismatch, idempotencyKeys, takesNumbers = false } = step;
   const shapes = allShapesIn(shape);
   const lists = new Set(runs.flatMap(({ customers }) => customers.map(String)));
   const [keys, ...otherKeys] = new Set(runs.map((run) => run.keys));
@@ -210,9 +210,9 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
     (candidate) => candidate.kind === 'pay' && candidate.onFault === 'round',
   );
   if (hasRounds && faults.length > 0 && (!hasOwnKeys || takesNumbers)) return false;
-  // A key that is drawn for each try helps only where the edition lends it the first request's response.
+  // A key that is drawn for each try helps only where the default lends it the first request's response.
   const isCancelled = runs.some(({ cancelsAfterMs }) => cancelsAfterMs !== undefined);
-  const isLent = edition !== undefined && runs.every(({ sends }) => sends !== true);
+  const isLent = onMismatch !== 'send' && runs.every(({ sends }) => sends !== true);
   const mayBeUnknown =
     wasInterrupted || isCancelled || faults.length > 0 || shapes.some(isParallel);
   return keys !== 'drawn' || (isLent && !mayBeUnknown);

@@ -17,9 +17,9 @@ import {
 import { type ServiceLine, type ServiceLineOptions, TRIES_MAX } from './service-line.ts';
 
 function requestOf(step: ShapeStep): RunRequest {
-  const { name, level: consistency, top, edition } = step;
+  const { name, level: consistency, top, onMismatch } = step;
   if (top !== 'function') return { dag: name, consistency };
-  const all = edition === undefined ? SHAPE_FUNCTIONS.all : SHAPE_FUNCTIONS.allInEdition;
+  const all = onMismatch === 'send' ? SHAPE_FUNCTIONS.allSending : SHAPE_FUNCTIONS.all;
   return { function: all, consistency, values: { plan: planOfStep(step) } };
 }
 

@@ -28,6 +28,7 @@ async function play(step, world, seed = '1') {
     top: 'node',
     workMs: 10,
     faults: [],
+    onMismatch: 'send',
     ...step,
   };
   const scenario = { ...scenarioOfShapes([whole]), ...world };
@@ -53,19 +54,19 @@ async function play(step, world, seed = '1') {
 
 const STOPPED = 'retry-does-not-fit';
 const FAILED = 'function-failed';
-const IN_EDITION = { edition: 2027 };
+const BY_DEFAULT = { onMismatch: undefined };
 
 describe('a function that bills each customer in a callee is retried after one has signed up', () => {
   const step = { top: 'function', shape: callees(PAY), runs: [run(BEFORE, 100), run(AFTER)] };
 
-  test('[FIT1] without the edition one pays twice, and the run is marked', async () => {
+  test('[FIT1] with onMismatch send one pays twice, and the run is marked', async () => {
     const charged = ['ben', 'cy', 'dan', 'dan'];
     expect(await play(step)).toEqual({ violations: [], outcomes: [FAILED, 'marked'], charged });
   });
 
-  test("[FIT2] in the edition it stops, and with the customers' own keys sends only what is missing", async () => {
+  test("[FIT2] by default it stops, and with the customers' own keys sends only what is missing", async () => {
     const runs = [...step.runs, run(AFTER, 0, 'id')];
-    expect(await play({ ...step, ...IN_EDITION, runs })).toEqual({
+    expect(await play({ ...step, ...BY_DEFAULT, runs })).toEqual({
       violations: [],
       outcomes: [FAILED, STOPPED, 'succeeded'],
       charged: AFTER,
@@ -77,13 +78,13 @@ describe('a retry finds an item with an eachKey on the next page', () => {
   const shape = { kind: 'rounds', waits: true, readsAnew: true, size: 3, inner: list(PAY) };
   const step = { shape, runs: [run(BEFORE, 4), run(AFTER)] };
 
-  test('[FIT1] without the edition it pays twice, and the run is marked', async () => {
+  test('[FIT1] with onMismatch send it pays twice, and the run is marked', async () => {
     const charged = [...AFTER, 'dan'];
     expect(await play(step)).toEqual({ violations: [], outcomes: [FAILED, 'marked'], charged });
   });
 
-  test('[FIT1] in the edition it gets the first response', async () => {
-    const played = await play({ ...step, ...IN_EDITION });
+  test('[FIT1] by default it gets the first response', async () => {
+    const played = await play({ ...step, ...BY_DEFAULT });
     expect(played).toEqual({ violations: [], outcomes: [FAILED, 'succeeded'], charged: AFTER });
   });
 });
@@ -95,7 +96,7 @@ test.each([
 ])('[FIT2] %s take other invoice numbers in their second attempt', async (_, shape) => {
   const step = { shape, takesNumbers: true, runs: [run(BEFORE)] };
   expect(await play(step)).toMatchObject({ violations: [], outcomes: ['marked'] });
-  expect(await play({ ...step, ...IN_EDITION })).toMatchObject({
+  expect(await play({ ...step, ...BY_DEFAULT })).toMatchObject({
     violations: [],
     outcomes: [STOPPED],
   });
@@ -112,7 +113,7 @@ test("[FIT1] a node's retry that reads other customers is judged like a retry of
     runs: [{ ...run(BEFORE), customers: [BEFORE, AFTER] }],
   };
   expect(await play(step)).toMatchObject({ violations: [], outcomes: ['marked'] });
-  expect(await play({ ...step, ...IN_EDITION })).toEqual({
+  expect(await play({ ...step, ...BY_DEFAULT })).toEqual({
     violations: [],
     outcomes: [STOPPED],
     charged: BEFORE,
@@ -161,7 +162,7 @@ test("[FIT2] a request that waits for the repeat guard does not leave once its n
     ['ben', 'cy'],
   ];
   const runs = [run(['ben', 'cy'], 100), { ...run([]), customers }];
-  const step = { shape, runs, faults: [[3, '503']], ...IN_EDITION };
+  const step = { shape, runs, faults: [[3, '503']], ...BY_DEFAULT };
   expect(await play(step)).toEqual({
     violations: [],
     outcomes: [FAILED, 'succeeded'],
@@ -176,7 +177,7 @@ test("[FIT3] a node's retry around checkpoints knows the equal requests that tho
     runs: [run(EQUAL)],
   };
   const charged = ['ben', 'ben', 'cy'];
-  expect(await play({ ...step, ...IN_EDITION })).toEqual({
+  expect(await play({ ...step, ...BY_DEFAULT })).toEqual({
     violations: [],
     outcomes: ['succeeded'],
     charged,
@@ -190,7 +191,7 @@ test('[FIT3] a request that was corrected may leave again after its repeat was l
     correctsBody: true,
     faults: [[3, 'lost request']],
     runs,
-    ...IN_EDITION,
+    ...BY_DEFAULT,
   };
   const outcomes = [FAILED, FAILED, 'succeeded'];
   expect(await play(step)).toEqual({ violations: [], outcomes, charged: ['cy'] });
@@ -199,13 +200,13 @@ test('[FIT3] a request that was corrected may leave again after its repeat was l
 test("[FIT2] a node's next try has not corrected a refused request by using its key", async () => {
   const shape = { ...PAY, readsAnew: true, hasRetry: true };
   const runs = [{ ...run([], 100), customers: [['ben'], ['ann']] }, run(['ben'])];
-  const played = await play({ shape, faults: [[1, '429']], runs, ...IN_EDITION });
+  const played = await play({ shape, faults: [[1, '429']], runs, ...BY_DEFAULT });
   expect(played).toEqual({ violations: [], outcomes: [FAILED, STOPPED], charged: ['ann'] });
 });
 
 test('[FIT2] a request that was refused stops if its key has gone to another since', async () => {
   const runs = [run(['ben'], 100), run(['ann'], 100), run(['ben'])];
-  const step = { shape: PAY, faults: [[1, '429']], runs, ...IN_EDITION };
+  const step = { shape: PAY, faults: [[1, '429']], runs, ...BY_DEFAULT };
   expect(await play(step)).toEqual({
     violations: [],
     outcomes: [FAILED, FAILED, STOPPED],
@@ -229,7 +230,7 @@ describe("in a new attempt, an item with an eachKey finds an equal item's respon
   });
   const world = { faults: ['w1', 'w2'].map(death) };
 
-  test('[FIT1] without the edition it takes that, and the run is marked', async () => {
+  test('[FIT1] with onMismatch send it takes that, and the run is marked', async () => {
     expect(await play(step, world)).toEqual({
       violations: [],
       outcomes: ['marked'],
@@ -237,8 +238,8 @@ describe("in a new attempt, an item with an eachKey finds an equal item's respon
     });
   });
 
-  test('[FIT1] in the edition each pays', async () => {
-    const played = await play({ ...step, ...IN_EDITION }, world);
+  test('[FIT1] by default each pays', async () => {
+    const played = await play({ ...step, ...BY_DEFAULT }, world);
     expect(played).toEqual({ violations: [], outcomes: ['succeeded'], charged: ['cy', 'cy'] });
   });
 });
@@ -276,7 +277,7 @@ describe('a call pays and fails, and the run handles that', () => {
     ['a further round', handled('round'), ['ben', 'ben']],
     ['a round after a pause', handled('pause and round'), ['ben', 'ben']],
   ])('[FIT1] after %s it is marked', async (_, shape, charged) => {
-    const played = await play({ shape, runs: throwing('call'), ...IN_EDITION });
+    const played = await play({ shape, runs: throwing('call'), ...BY_DEFAULT });
     expect(played).toEqual({ violations: [], outcomes: ['marked'], charged });
   });
 
@@ -320,7 +321,7 @@ test.each(['redirect to 404', 'redirect away'])(
   '[FIT2] a payment has acted, though it ends with a %s',
   async (fault) => {
     const step = { shape: PAY, faults: [[1, fault]], runs: [run(['ben']), run(['ann', 'ben'])] };
-    expect(await play({ ...step, ...IN_EDITION })).toEqual({
+    expect(await play({ ...step, ...BY_DEFAULT })).toEqual({
       violations: [],
       outcomes: [FAILED, STOPPED],
       charged: ['ben'],
@@ -335,7 +336,7 @@ test.each([
   '[FIT1] an equal charge under another own key is never silent, with the setting %s',
   async (idempotencyKeys, charged) => {
     const runs = [run(['ben'], 100, 'id only in key'), run(['ann'], 0, 'id only in key')];
-    const played = await play({ shape: PAY, runs, idempotencyKeys, ...IN_EDITION });
+    const played = await play({ shape: PAY, runs, idempotencyKeys, ...BY_DEFAULT });
     expect(played).toEqual({ violations: [], outcomes: [FAILED, 'marked'], charged });
   },
 );

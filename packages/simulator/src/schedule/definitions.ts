@@ -16,7 +16,7 @@ export const definitionOf = ({
   usesCloud = true,
   needs,
   limits,
-  edition,
+  onMismatch,
   idempotencyKeys,
 }: ScenarioFunction): FunctionDefinition => ({
   name,
@@ -31,7 +31,7 @@ export const definitionOf = ({
   ...(usesCloud ? { cloudPosition: parameters.length } : {}),
   ...(needs && { needs }),
   ...(limits && { limits: [...limits] }),
-  ...(edition && { edition }),
+  ...(onMismatch && { onMismatch }),
   ...(idempotencyKeys && { idempotencyKeys }),
   timeoutMs: FUNCTION_TIMEOUT_MS,
   memoryMb: FUNCTION_MEMORY_MB,
@@ -43,7 +43,7 @@ export const dagOf = ({
   edges,
   onFailure,
   limits,
-  edition,
+  onMismatch,
   runName,
 }: ScenarioDag) => ({
   name,
@@ -51,7 +51,7 @@ export const dagOf = ({
   edges: [...edges],
   ...(onFailure && { onFailure }),
   ...(limits && { limits: [...limits] }),
-  ...(edition && { edition }),
+  ...(onMismatch && { onMismatch }),
   ...(runName && { runName }),
   version: 0,
 });

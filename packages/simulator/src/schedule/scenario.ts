@@ -51,7 +51,7 @@ export interface ScenarioFunction {
   /** Its runs come through the controller's services, and keep the usual timeout on machines too. */
   readonly isOfServices?: boolean | undefined;
   readonly limits?: readonly RunLimit[] | undefined;
-  readonly edition?: number | undefined;
+  readonly onMismatch?: 'stop' | 'send' | undefined;
   readonly idempotencyKeys?: 'own' | 'drawn' | undefined;
   readonly script: Script;
 }
@@ -62,7 +62,7 @@ export interface ScenarioDag {
   readonly edges: readonly DagEdge[];
   readonly onFailure?: OnFailure | undefined;
   readonly limits?: readonly RunLimit[] | undefined;
-  readonly edition?: number | undefined;
+  readonly onMismatch?: 'stop' | 'send' | undefined;
   readonly runName?: string | undefined;
 }
 

@@ -58,7 +58,7 @@ interface Billing {
 export interface ShapeStep extends Billing, ShopPlan {
   readonly do: 'shape';
   readonly level: ConsistencyLevel;
-  readonly edition?: number | undefined;
+  readonly onMismatch?: 'send' | undefined;
   readonly shape: Shape;
   /** The run's DAG has the shape as one node, or has its nodes. Or the run is the function of `callees`. */
   readonly top: 'node' | 'nodes' | 'function';
@@ -87,7 +87,7 @@ export const SHAPE_FUNCTIONS = {
   pass: 'passOn',
   close: 'closeBilling',
   all: 'billAll',
-  allInEdition: 'billAllInEdition',
+  allSending: 'billAllSending',
 } as const;
 
 export const invoiceKeyOf = (name: string): Key => `~/${name}/invoices`;
@@ -138,7 +138,7 @@ export function functionOf(plan: Plan): string | undefined {
   return shape.kind === 'pay' && shape.onFault !== 'round' ? payFunctionOf(plan) : undefined;
 }
 
-type ShapeDag = Pick<Dag, 'name' | 'nodes' | 'edges' | 'edition'>;
+type ShapeDag = Pick<Dag, 'name' | 'nodes' | 'edges' | 'onMismatch'>;
 
 const PAUSE_MS = 20;
 
@@ -245,7 +245,7 @@ const dagsOf = (plan: Plan): readonly ShapeDag[] => [
 
 /** Inner DAGs come before those that name them. */
 export function shapeDagsOf(step: ShapeStep): readonly ShapeDag[] {
-  const { name, edition, top } = step;
+  const { name, onMismatch, top } = step;
   const plan = planOfStep(step);
   if (top === 'function') return dagsOf(plan);
   const [own] = top === 'nodes' ? ownDagsOf(plan) : [];
@@ -261,7 +261,7 @@ export function shapeDagsOf(step: ShapeStep): readonly ShapeDag[] {
     ...takers.map((id) => handOver('due', id)),
     ...sinks.map((from) => ({ from, to: 'close' })),
   ];
-  const whole = { name, edition, nodes: [due, ...nodes, close], edges: [...edges, ...around] };
+  const whole = { name, onMismatch, nodes: [due, ...nodes, close], edges: [...edges, ...around] };
   return [...dagsOf(plan), whole];
 }
 

@@ -1,7 +1,7 @@
 /**
  * Draws a scenario that only bills customers through nested shapes, while workers, servers and machines die.
  */
-import { type ConsistencyLevel, NEWEST_EDITION } from '@stormglass/core';
+import type { ConsistencyLevel } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import type { PlannedFault } from '../schedule/planned-fault.ts';
@@ -171,7 +171,7 @@ function drawStep(random: Random, name: string, level: ConsistencyLevel): ShapeS
     runs,
     faults,
     idempotencyKeys,
-    edition: drawChance(random, 0.6) ? NEWEST_EDITION : undefined,
+    onMismatch: drawChance(random, 0.6) ? undefined : 'send',
     top: drawOne(random, shape.kind === 'callees' ? ['node', 'function'] : ['node', 'nodes']),
     workMs: drawOne(random, [1, 10, 40]),
     takesNumbers: drawChance(random, allShapesIn(shape).length > 3 ? 0.1 : 0.25),

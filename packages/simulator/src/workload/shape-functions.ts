@@ -1,7 +1,7 @@
 /**
  * The functions of a `shape` step. Each gets its `plan`, and its customers as a {@link Part}.
  */
-import { must, NEWEST_EDITION, parseCallAddress } from '@stormglass/core';
+import { must, parseCallAddress } from '@stormglass/core';
 import type { ScenarioFunction } from '../schedule/scenario.ts';
 import {
   type CommittedRequest,
@@ -283,5 +283,5 @@ export const shapeFunctions: readonly ScenarioFunction[] = [
   }),
   declared(SHAPE_FUNCTIONS.close, close),
   declared(SHAPE_FUNCTIONS.all, billAll),
-  { ...declared(SHAPE_FUNCTIONS.allInEdition, billAll), edition: NEWEST_EDITION },
+  { ...declared(SHAPE_FUNCTIONS.allSending, billAll), onMismatch: 'send' },
 ];

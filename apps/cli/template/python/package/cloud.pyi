@@ -108,8 +108,8 @@ class Cloud:
         ttl_ms: float | None = None, keep_ttl: bool | None = None
     ) -> Any:
         """Puts change(value) and returns it. No update is lost, at any level: if the key has changed by
-        the commit, the run starts again. With keep_ttl the new value expires when the old one would
-        have.
+        the commit, the run starts again. The new value expires when the old one would have, unless
+        you pass ttl_ms, or keep_ttl=False.
 
         >>> cloud.update("visits", lambda count: count + 1, 0)
         """

@@ -97,10 +97,7 @@ async function build(
   const kept = fits(saved)
     ? { ...withWarnings(draft, ofPackages), packages: saved.packages, artifact: saved.artifact }
     : undefined;
-  // The adapter of an earlier release does not know the address that a schedule of an edition sends.
-  const mayLackAddress =
-    draft.runsAs === 'fetch' && body.edition !== undefined && saved?.edition === undefined;
-  if (kept !== undefined && !hasOlderAdapter(kept) && !mayLackAddress) return succeed(kept);
+  if (kept !== undefined && !hasOlderAdapter(kept)) return succeed(kept);
   const built = await (await loadBuilder()).build(plan, packages, mayInstall);
   // Without its packages, a function continues with the adapter that it has.
   if (!built.ok) return kept === undefined ? built : succeed(kept);

@@ -11,13 +11,7 @@ import {
   responseRulesOf,
   warningsOfIgnored,
 } from '@stormglass/control';
-import {
-  type Failure,
-  type FunctionDefinition,
-  isAdapted,
-  settingOf,
-  succeed,
-} from '@stormglass/core';
+import { type Failure, type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
@@ -37,7 +31,7 @@ import {
   warningsOfMissingKey,
 } from './endpoint-identity.ts';
 import { answersNull, getsInBase64, checkOlderAction, textTypeOf } from './handler-rules.ts';
-import { setPublicAddress } from './public-headers.ts';
+import { ADDRESS_HEADER, setPublicAddress } from './public-headers.ts';
 import { receiveBody } from './receive-body.ts';
 import {
   base64Of,
@@ -98,7 +92,8 @@ function partsOf(
     headers: lazily(() => {
       const headers = headersForFunction(request.headers, isCredential);
       replaceSecrets(headers, services.secrets);
-      if (settingOf(route.trigger, 'publicAddress')) setPublicAddress(headers, statedUrl);
+      if (route.trigger.publicAddress === true)
+        setPublicAddress(headers, statedUrl ?? String(request.headers[ADDRESS_HEADER]));
       if (prefix !== '')
         headers.set('x-forwarded-prefix', (headers.get('x-forwarded-prefix') ?? '') + prefix);
       return headers;
@@ -108,7 +103,7 @@ function partsOf(
 
 function whatToRead(
   ports: readonly Port[],
-  { idempotencyPath, trigger }: Route,
+  { idempotencyPath }: Route,
   bytes: Uint8Array,
   contentType = '',
 ): ContentToRead {
@@ -126,7 +121,6 @@ function whatToRead(
     fields,
     needsWhole: fields.includes(WHOLE_REQUEST),
     needsRaw,
-    decodeCharset: settingOf(trigger, 'decodeCharset'),
     keyPath: isInBody(idempotencyPath) ? idempotencyPath : undefined,
     jsonBytesMax: ARGUMENTS_BYTES_MAX / Math.max(1, copies) - HEAD_BYTES,
   };

@@ -5,6 +5,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { bearerOf } from '../../access/sign-ins.ts';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
+import { ADDRESS_HEADER } from './public-headers.ts';
 
 /** The headers that may have a secret. */
 export const CREDENTIAL_NAME = /auth|token|secret|key|password/u;
@@ -22,7 +23,8 @@ export function headersForFunction(
 ): Map<string, string> {
   const headers = new Map<string, string>();
   for (const [name, value] of Object.entries(sent)) {
-    if (value !== undefined && name !== ENDPOINT_HEADER) headers.set(name, String(value));
+    if (value !== undefined && name !== ENDPOINT_HEADER && name !== ADDRESS_HEADER)
+      headers.set(name, String(value));
   }
   const bearer = bearerOf(sent);
   if (bearer !== undefined && isCredential(bearer.trim())) headers.delete('authorization');

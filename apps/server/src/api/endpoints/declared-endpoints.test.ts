@@ -100,19 +100,6 @@ test('cloud.commit() keeps what must stay under a refusal, and a request without
   ]);
 });
 
-test('without rollbackOn4xx a refusal commits, and the log warns unless the endpoint says false', async () => {
-  await using shop = await startShop();
-  const base = await shop.serve('silent', ORDER, { rollbackOn5xx: true });
-  await shop.serve('meant', ORDER, { rollbackOn4xx: false });
-  const warningsAt = async (path: string) =>
-    shop.warningsOf(
-      (await call(`${base}/${path}`, postJson({ status: 409 }))).headers['x-invocation-id'],
-    );
-  expect(await warningsAt('silent')).toEqual([expect.stringContaining('"rollbackOn4xx": true')]);
-  expect(await warningsAt('meant')).toEqual([]);
-  expect((await shop.get('keys/mugs')).value).toBe(3);
-});
-
 const SMS = `export default async (id, request, cloud) => {
   await cloud.update('sent', (sent = []) => [...sent, id]);
   console.log(request.headers.authorization);

@@ -20,7 +20,10 @@ const STEPS = `async (steps, cloud) => {
 
 test('a success or a write uses up the key, and nothing else does', async () => {
   await using server = await makeTestApp();
-  const base = await endpointsOf(server.send).serve('hook', STEPS, BY_ID);
+  const base = await endpointsOf(server.send).serve('hook', STEPS, {
+    ...BY_ID,
+    rollbackOn4xx: false,
+  });
   const hook = (id: string, steps: string) => call(`${base}/hook`, postJson({ id, steps }));
   const free = { throw: 500, 'write throw': 500, refuse: 401, garble: 500 };
   for (const [steps, status] of Object.entries(free)) {
@@ -38,7 +41,7 @@ test('a success or a write uses up the key, and nothing else does', async () => 
   expect((await server.send('GET', '/api/v1/keys/count')).json().value).toBe(6);
 });
 
-test('with rollbackOn5xx a server error commits nothing, and without it the log warns', async () => {
+test('with rollbackOn5xx a server error commits nothing', async () => {
   await using server = await makeTestApp();
   const { serve, put, trigger } = endpointsOf(server.send);
   const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
@@ -54,7 +57,7 @@ test('with rollbackOn5xx a server error commits nothing, and without it the log 
     edges: [{ from: 'none', to: 'ok', when: 'result' }],
   });
   await trigger('dag', { ...BY_ID, rollbackOn5xx: true }, { dag: 'd' });
-  await trigger('plain', {}, { function: 'hook' });
+  await trigger('plain', { rollbackOn5xx: false }, { function: 'hook' });
   const hook = async (path: string, steps: string) => {
     const answer = await call(`${base}/${path}`, postJson({ id: steps, steps }));
     const id = answer.headers['x-invocation-id'];
@@ -83,12 +86,8 @@ test('with rollbackOn5xx a server error commits nothing, and without it the log 
     [own, own],
     [false, true],
   ]);
-  expect(await hook('hook', 'write refuse')).toMatchObject({ status: 401, end: 'succeeded' });
-  expect(await hook('plain', 'fail')).toMatchObject({ end: 'succeeded', warnings: [] });
-  expect((await hook('plain', 'write fail')).warnings).toEqual([
-    expect.stringContaining('rollbackOn5xx'),
-  ]);
-  expect((await get('keys/count')).value).toBe(3);
+  expect(await hook('plain', 'write fail')).toMatchObject({ end: 'succeeded', warnings: [] });
+  expect((await get('keys/count')).value).toBe(2);
 });
 
 test('a request that has waited behind a refused one runs itself', async () => {
@@ -181,7 +180,7 @@ test('an answer that is stored for all callers prevents a second run', async () 
   await using server = await makeTestApp();
   const { serve, trigger } = endpointsOf(server.send);
   const base = await serve('hook', '() => "new"', BY_ID);
-  await trigger('plain', {}, { function: 'hook' });
+  await trigger('plain', { rollbackOn5xx: false }, { function: 'hook' });
   const { gateway, ownStore } = server.cluster;
   const records = await ownStore.scan({ prefix: '', limit: 1_000 });
   const idOf = (name: string) =>

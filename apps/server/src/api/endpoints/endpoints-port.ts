@@ -14,7 +14,8 @@ import { createServer, KEEP_ALIVE_MS, LISTEN_BACKLOG } from '../../http/node-htt
 import { publicOriginOf } from '../../http/public-address.ts';
 import { onClientError } from '../plugins/problems.ts';
 import type { EndpointsAccess } from '../../spaces/endpoints-access.ts';
-import { callerAddressBehind } from './caller-address.ts';
+import { bareAddress, callerAddressBehind, proxyTestOf } from './caller-address.ts';
+import { ADDRESS_HEADER, trustedAddressOf } from './public-headers.ts';
 
 export interface EndpointsPortOptions {
   readonly host: string;
@@ -22,14 +23,18 @@ export interface EndpointsPortOptions {
   readonly port: number;
   /** The address of a proxy or load balancer in front of the port. */
   readonly publicUrl?: string | undefined;
-  /** The addresses and networks of proxies that tell the truth in `X-Forwarded-For`. */
+  /** The addresses and networks of proxies that tell the truth in the headers `X-Forwarded-…`. */
   readonly trustedProxies?: readonly string[] | undefined;
+  /** The names that the server may be called by. */
+  readonly hostNames?: readonly string[] | undefined;
   /** Makes `cluster local` open its own port in front of this one, and gives that port's number. */
   readonly openFront?: ((port: number) => Promise<Result<number>>) | undefined;
   readonly warn?: (message: string) => void;
 }
 
 const RETRY_MS = 1_000;
+
+const hostOf = (address: string): string => (isIPv6(address) ? `[${address}]` : address);
 
 function reasonOf(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
@@ -52,10 +57,17 @@ export class EndpointsPort implements EndpointsAccess {
     this.#options = options;
     this.#publicPort = options.port;
     const callerOf = callerAddressBehind(options.trustedProxies);
+    const isProxy = proxyTestOf(options.trustedProxies);
+    const { publicUrl, hostNames = [] } = options;
     void acceptInBatches(this.server);
     this.server.on('clientError', onClientError).on('request', (request, response) => {
       const { headers, socket } = request;
       headers[ENDPOINT_HEADER] = callerOf(socket.remoteAddress ?? '', headers['x-forwarded-for']);
+      const isFromProxy = isProxy(bareAddress(socket.remoteAddress ?? ''));
+      headers[ADDRESS_HEADER] =
+        publicUrl ??
+        trustedAddressOf(headers, { isFromProxy, hostNames }) ??
+        `http://${hostOf(bareAddress(socket.localAddress ?? ''))}:${this.#publicPort}`;
       if (this.#listener === undefined) this.#held.push([request, response]);
       else this.#listener(request, response);
     });
@@ -102,8 +114,7 @@ export class EndpointsPort implements EndpointsAccess {
     const isAskedLocally = isLoopback(asked.replace(/^\[|\]$/gu, ''));
     // A port on the loopback address cannot be reached under the name of a proxy.
     const isReached = isWildcard(host) || isLoopback(host) === isAskedLocally;
-    const bound = isIPv6(host) ? `[${host}]` : host;
-    return `http://${isReached ? asked : bound}:${port}`;
+    return `http://${isReached ? asked : hostOf(host)}:${port}`;
   };
 
   /** The server's own log has the warning once. */

@@ -31,7 +31,7 @@ async function startShop(
     nodes: [{ id: 'ship', function: 'ship' }, ...(waits ? [{ id: 'ok', wait: {} }] : [])],
     edges: waits ? [{ from: 'ship', to: 'ok' }] : [],
   });
-  const base = await server.trigger('order', http, { dag: 'order', edition: 2027 });
+  const base = await server.trigger('order', { rollbackOn4xx: true, ...http }, { dag: 'order' });
   const keys: string[] = [];
   const respond = (response: ServerResponse, status: number): void => {
     keys.push(String(response.req.headers['idempotency-key']));

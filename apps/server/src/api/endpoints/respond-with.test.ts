@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
 
-const edition = 2027;
 const KEEP = { id: 'keep', function: 'keep' };
 const node = (id: string, status: number) => ({ id, function: 'answer', arguments: { status } });
 
@@ -19,7 +18,7 @@ async function start(dag: object, http = {}) {
   await define('answer', `(status) => ({ statusCode: status, body: 'from ' + status })`);
   await put('/dags/inner', { nodes: [KEEP], respondWith: [] });
   await put('/dags/hook', dag);
-  const url = `${await trigger('hook', http, { dag: 'hook', edition })}/hook`;
+  const url = `${await trigger('hook', { rollbackOn4xx: true, ...http }, { dag: 'hook' })}/hook`;
   return {
     ...server,
     put,

@@ -17,6 +17,7 @@ import {
   isRecord,
   secretsNamedBy,
 } from '@stormglass/control';
+import { migrateBundle } from '@stormglass/migrations';
 import * as z from 'zod';
 import {
   answerResult,
@@ -54,7 +55,7 @@ async function* keyTexts({ cluster }: ServerContext): AsyncGenerator<string> {
 /** Unlike a download, this can be sent as MessagePack too. */
 async function whole(fields: object): Promise<HttpAnswer> {
   const pieces: string[] = [];
-  for await (const piece of jsonChunks({ stormglass: 1, ...fields })) pieces.push(piece);
+  for await (const piece of jsonChunks({ stormglass: 2, ...fields })) pieces.push(piece);
   return jsonText(200, pieces);
 }
 
@@ -86,7 +87,7 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
         secrets: secrets.all().map(({ name }) => name),
       };
       if (data !== 'true') return whole(fields);
-      const chunks = jsonChunks({ stormglass: 1, ...fields, data: keyTexts(context) });
+      const chunks = jsonChunks({ stormglass: 2, ...fields, data: keyTexts(context) });
       return { kind: 'download', fileName: 'stormglass.bundle.json', chunks };
     },
   });
@@ -144,6 +145,7 @@ function importRoute({ bundles }: ServerContext): Endpoint {
       'changing anything. If a tag in `ifMatch` is not current, the answer is 412.',
     query: importQuery,
     body: bundleBody,
+    migrate: migrateBundle,
     valuePath: ['data', EACH_ITEM, 'value'],
     ignoredFields: ['arguments'],
     answers: { 200: { description: 'What happened to each name.', schema: bundleImported } },

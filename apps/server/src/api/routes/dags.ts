@@ -19,6 +19,7 @@ import {
   sinksOf,
   sourcesOf,
 } from '@stormglass/core';
+import { migrateBody } from '@stormglass/migrations';
 import { turns } from '@stormglass/node';
 import { jsonWithList, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
@@ -81,6 +82,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       'and `each` or `repeat`.',
     headers: preconditionHeaders,
     body: dagBody,
+    migrate: migrateBody,
     answers: {
       201: { description: 'New.', schema: savedDag },
       200: { description: 'Replaced.', schema: savedDag },

@@ -1,9 +1,7 @@
-// What a deploy says of editions and of declarations without effect, and the indexes of a rollback.
+// What a deploy says of changed settings and of declarations without effect, and the indexes of a rollback.
 import { expect, test } from 'vitest';
 import { makeTestApp } from '../../testkit/test-app.ts';
 import { code } from '../../testkit/test-bundle.ts';
-
-const edition = 2027;
 
 async function start() {
   const server = await makeTestApp();
@@ -11,7 +9,7 @@ async function start() {
     (await server.send(method, `/api/v1/${path}`, body)).json();
   const deploy = (lists: object, query = '') =>
     ask('POST', `bundles${query}`, {
-      stormglass: 1,
+      stormglass: 2,
       deploy: true,
       onConflict: 'replace',
       enableTriggers: true,
@@ -20,11 +18,6 @@ async function start() {
     });
   return { ...server, ask, deploy };
 }
-
-const inEdition = (lists: Record<string, object[]>) =>
-  Object.fromEntries(
-    Object.entries(lists).map(([list, all]) => [list, all.map((one) => ({ ...one, edition }))]),
-  );
 
 const work = code('work', '(items = []) => items');
 const flow = (node: object = {}) => ({
@@ -40,7 +33,7 @@ const index = (prefix: string, field: string) => ({
   indexes: [{ name: 'i', prefix, fields: [field] }],
 });
 
-test('each declaration that can never take effect is a warning, and in the edition stops the whole deploy', async () => {
+test('each declaration that can never take effect is a warning, and stops the whole deploy', async () => {
   await using space = await start();
   const cases: [string, Record<string, object[]>][] = [
     ['unreadable-path', index('order:', '-at')],
@@ -74,30 +67,27 @@ test('each declaration that can never take effect is a warning, and in the editi
   ];
   for (const [id, own] of cases) {
     const lists = { functions: [work], ...own };
-    const refused = await space.deploy(inEdition(lists));
+    const refused = await space.deploy(lists);
     expect(refused, id).toMatchObject({
       type: 'ineffective-declaration',
       detail: expect.stringContaining(`[${id}]`),
     });
     // An import loads no function, and so takes milliseconds.
     const preview = await space.ask('POST', 'bundles?dryRun=true', {
-      stormglass: 1,
-      ...inEdition(lists),
+      stormglass: 2,
+      ...lists,
     });
     expect(JSON.stringify(preview), id).toMatch(new RegExp(`"created".*"id":"${id}"`, 'u'));
   }
   expect(await space.ask('GET', 'bundle')).toEqual({
-    stormglass: 1,
+    stormglass: 2,
     functions: [],
     dags: [],
     triggers: [],
     secrets: [],
   });
-  const old = await space.deploy({ functions: [work], ...trigger({ key: { prefix: '*' } }) });
-  expect(old.triggerWarnings).toMatchObject([{ id: 'pattern-as-prefix' }]);
   const put = await space.ask('PUT', 'functions/work', {
     source: work.source,
-    edition,
     env: { TZ: 'CET' },
   });
   expect(put.warnings).toMatchObject([{ id: 'ignored-time-zone' }]);
@@ -106,14 +96,12 @@ test('each declaration that can never take effect is a warning, and in the editi
 test('what may still take effect is only a warning', async () => {
   await using space = await start();
   await space.ask('PUT', 'keys/order:1', { value: { at: 1 } });
-  const answer = await space.deploy(
-    inEdition({
-      functions: [{ ...work, env: { TZ: 'UTC' } }, code('alarm', '(failure) => failure')],
-      dags: [flow()],
-      triggers: [{ name: 'alarm', function: 'alarm', failure: { function: 'work' } }],
-      ...index('order:', 'time'),
-    }),
-  );
+  const answer = await space.deploy({
+    functions: [{ ...work, env: { TZ: 'UTC' } }, code('alarm', '(failure) => failure')],
+    dags: [flow()],
+    triggers: [{ name: 'alarm', function: 'alarm', failure: { function: 'work' } }],
+    ...index('order:', 'time'),
+  });
   expect(answer).toMatchObject({
     triggerWarnings: [
       { trigger: 'alarm', detail: expect.stringContaining('not the runs of the DAG flow') },
@@ -125,26 +113,44 @@ test('what may still take effect is only a warning', async () => {
   expect(answer.warnings).toBeUndefined();
 });
 
-test('a dry run names each definition that the edition changes, and no other', async () => {
+test('a deploy and its dry run list each setting that changes, and no default that is only stated', async () => {
   await using space = await start();
-  const lists = {
-    functions: [work, code('count', `(cloud) => cloud.update('n', () => 1)`)],
-    ...trigger({ http: { ...http, rollbackOn4xx: false } }),
+  const alarm = { name: 'alarm', function: 'work' };
+  const stated = { rollbackOn4xx: false, rollbackOn5xx: false };
+  await space.deploy({
+    functions: [{ ...work, timeoutMs: 500, onMismatch: 'stop', env: { STAGE: 'test' } }],
+    dags: [{ ...flow(), onMismatch: 'send' }],
+    triggers: [
+      {
+        name: 't',
+        dag: 'flow',
+        http: { ...http, ...stated },
+        open: 'defaults',
+        publicAddress: true,
+      },
+      { ...alarm, failure: { status: 'failed' } },
+    ],
+  });
+  const next = {
+    functions: [work],
+    dags: [{ ...flow(), consistency: 'causal' }],
+    triggers: [
+      { name: 't', dag: 'flow', http },
+      { ...alarm, failure: {} },
+    ],
   };
-  await space.deploy(lists);
-  const { editionChanges, closedPorts } = await space.deploy(inEdition(lists), '?dryRun=true');
-  expect(editionChanges.map(({ name, setting }) => `${name} ${setting}`)).toEqual([
-    'functions/work onMismatch',
-    'functions/count unstatedExpiry',
-    'functions/count onMismatch',
-    'dags/flow onMismatch',
-    'triggers/t rollbackOn5xx',
-    'triggers/t open',
-    'triggers/t publicAddress',
-    'triggers/t decodeCharset',
-  ]);
-  expect(closedPorts).toEqual({ t: ['work.items'] });
-  expect(await space.ask('GET', 'triggers/t')).not.toHaveProperty('edition');
+  for (const query of ['?dryRun=true', ''])
+    expect((await space.deploy(next, query)).settingChanges).toEqual([
+      { name: 'functions/work', setting: 'timeoutMs', from: 500, to: 10_000 },
+      { name: 'functions/work', setting: 'env.STAGE', from: 'test' },
+      { name: 'dags/flow', setting: 'consistency', to: 'causal' },
+      { name: 'dags/flow', setting: 'onMismatch', from: 'send', to: 'stop' },
+      { name: 'triggers/t', setting: 'rollbackOn5xx', from: false, to: true },
+      { name: 'triggers/t', setting: 'rollbackOn4xx', from: false },
+      { name: 'triggers/t', setting: 'open', from: 'defaults', to: [] },
+      { name: 'triggers/alarm', setting: 'failure.status', from: 'failed' },
+    ]);
+  expect(await space.deploy(next)).toMatchObject({ created: [], updated: [] });
 });
 
 test.each(['by-sku', 'by-time'])(
@@ -176,24 +182,3 @@ test.each(['by-sku', 'by-time'])(
     expect(await listed()).toEqual(['order:1', 'order:2']);
   },
 );
-
-test('a dry run names what runs a shield, and a failure trigger', async () => {
-  await using space = await start();
-  const lists = {
-    functions: [work, code('alarm', '(failure) => failure')],
-    dags: [
-      flow({ shield: true }),
-      { name: 'outer', nodes: [{ id: 'inner', dag: 'flow' }] },
-      { ...flow(), name: 'plain' },
-    ],
-    triggers: [{ name: 'alarm', function: 'alarm', failure: {} }],
-  };
-  await space.deploy(lists);
-  const { editionChanges } = await space.deploy(inEdition(lists), '?dryRun=true');
-  const others = editionChanges.filter(({ setting }) => setting !== 'onMismatch');
-  expect(others.map(({ name, setting }) => `${name} ${setting}`)).toEqual([
-    'dags/flow pendingCancellation',
-    'dags/outer pendingCancellation',
-    'triggers/alarm toldOfSucceeded',
-  ]);
-});

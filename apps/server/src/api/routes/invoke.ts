@@ -24,6 +24,7 @@ import {
   type RunRecord,
 } from '@stormglass/control';
 import { assert, type Failure, type ProblemType, succeed } from '@stormglass/core';
+import { migrateInvocation } from '@stormglass/migrations';
 import * as z from 'zod';
 import { type HttpAnswer, jsonText, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint, type EndpointInput, paramOf } from '../../http/endpoint.ts';
@@ -331,6 +332,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
       headers,
       query,
       body: dagInvocationBody,
+      migrate: migrateInvocation,
       valuePath: ['arguments', '*', '*'],
       answers,
       problems: [
@@ -353,6 +355,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
         'They are real runs with the same arguments. None commits before the others have ' +
         'done their work. The answer comes when every run has ended or is waiting.',
       body: concurrentInvocationsBody,
+      migrate: migrateInvocation,
       valuePath: ['arguments', '*', '*'],
       answers: {
         200: { description: 'The runs that have started.', schema: concurrentInvocations },
@@ -371,6 +374,7 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
       headers,
       query,
       body: functionInvocationBody,
+      migrate: migrateInvocation,
       valuePath: ['arguments', '*'],
       answers,
       problems: [

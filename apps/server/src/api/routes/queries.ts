@@ -22,6 +22,7 @@ import {
   type QueryMethod,
   type Result,
 } from '@stormglass/core';
+import { migrateBody } from '@stormglass/migrations';
 import type { IndexState } from '@stormglass/runtime';
 import { checkTokenRole } from '../../access/role-needed.ts';
 import {
@@ -116,6 +117,7 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
     summary: 'Declare an index',
     description: 'The index is built in the background, and cannot be changed.',
     body: indexBody,
+    migrate: migrateBody,
     answers: {
       200: { description: 'The index already existed.', schema: indexDetail },
       201: { description: 'The new index.', schema: indexDetail },

@@ -106,27 +106,3 @@ test('a trigger follows its target through a rename, and keeps it from being del
     [400, 204],
   ]).toContainEqual([put.statusCode, deleted.statusCode]);
 });
-
-test('a public endpoint warns of the values of its DAG that a caller can replace', async () => {
-  await using server = await makeTestApp();
-  const { send } = server;
-  await send('PUT', '/api/v1/functions/settle', {
-    source: 'export default (id, status, note, count = 1) => status',
-  });
-  const nodes = [
-    { id: 'approve', wait: { timeoutMs: 60_000 } },
-    { id: 'settle', function: 'settle', arguments: { id: 0, status: 'open', note: null } },
-  ];
-  await send('PUT', '/api/v1/dags/inner', { nodes, edges: [{ from: 'approve', to: 'settle' }] });
-  await send('PUT', '/api/v1/dags/outer', { nodes: [{ id: 'sub', dag: 'inner' }], edges: [] });
-  const warningOf = async (trigger: object) =>
-    triggerDetail.parse((await send('PUT', PATH, { dag: 'inner', http, ...trigger })).json())
-      .warning;
-
-  expect(await warningOf({})).toContain('can set until of approve, status of settle, as with');
-  expect(await warningOf({ dag: 'outer' })).toContain('can set until of sub, status of sub, as');
-  const approve = { until: null };
-  expect(await warningOf({ arguments: { approve } })).toContain('can set status of settle, as');
-  expect(await warningOf({ arguments: { approve, settle: { status: 'open' } } })).toBeUndefined();
-  expect(await warningOf({ http: { ...http, auth: 'api-key' } })).toBeUndefined();
-});

@@ -4,6 +4,7 @@
 import { triggerBody, triggerDetail, triggerList } from '@stormglass/contract';
 import { isRecord, mapInSlices, type Trigger, triggerNotFound } from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
+import { migrateBody } from '@stormglass/migrations';
 import { turns } from '@stormglass/node';
 import { type HttpAnswer, jsonWithList, NO_CONTENT, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
@@ -70,6 +71,7 @@ const putTrigger = (context: ServerContext): Endpoint =>
       'The first endpoint opens `ENDPOINTS_PORT`.',
     headers: preconditionHeaders,
     body: triggerBody,
+    migrate: migrateBody,
     valuePath: ['arguments', '*'],
     answers: {
       201: { description: 'New.', schema: triggerDetail },

@@ -18,12 +18,12 @@ export function functionBuilderOf(settings: PackageSettings): BuildFunction {
     return (await loading)();
   };
   return async (body) => {
-    const { onFailure, edition, packages: ranges, project } = body;
+    const { onFailure, packages: ranges, project } = body;
     const planned = planFunction({ ...body, version: 0, isUnchecked: true });
     if (!planned.ok) return planned;
     const { definition, plan } = planned.value;
     const parameters = definition.parameters.map(({ name }) => name);
-    const built = { ...definition, parameters, onFailure, edition, project };
+    const built = { ...definition, parameters, onFailure, project };
     if (plan === undefined) return succeed(built);
     const { wantedBy } = await import('@stormglass/functions/packages');
     const wanted = wantedBy(plan, { ranges, pins: undefined, project, isDeploy: true });

@@ -8,6 +8,7 @@ import { text } from 'node:stream/consumers';
 import { bundleBody } from '@stormglass/contract';
 import { printable } from '@stormglass/core';
 import { answerRaces, type RaceRequest } from '@stormglass/lab/answer-races';
+import { migrateBundle } from '@stormglass/migrations';
 import { functionBuilderOf } from './build-function.ts';
 
 const [labFile = '', folder = ''] = process.argv.slice(2);
@@ -20,7 +21,7 @@ function onProgress(progress: string): void {
 }
 
 async function answer(request: RaceRequest) {
-  const bundle = bundleBody.safeParse(request.bundle);
+  const bundle = bundleBody.safeParse(migrateBundle(request.bundle));
   if (!bundle.success) {
     const { schemaProblem } = await import('../../http/problem-document.ts');
     return { problem: schemaProblem(bundle.error, request.bundle, 'body') };

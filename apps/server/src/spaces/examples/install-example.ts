@@ -14,14 +14,7 @@ import {
   withCallees,
   withHandler,
 } from '@stormglass/control';
-import {
-  type Key,
-  NEWEST_EDITION,
-  type Precondition,
-  type Result,
-  succeed,
-  valueOf,
-} from '@stormglass/core';
+import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../../adapters/functions/function-analyzer.ts';
 import { type ExampleDefinition, isPython } from './example-definition.ts';
@@ -63,15 +56,6 @@ const dagsIn = ({ catalog, actor }: Destination): DraftRegistry<DagDraft> => ({
   put: (draft, precondition) => catalog.putDag(draft, precondition, { actor }),
   fingerprint: (dag) => JSON.stringify([graphOf(dag), dag.consistency ?? 'lww', dag.timeoutMs]),
 });
-
-/** A cluster refuses the edition while it is upgraded, and the examples work without it too. */
-function inEdition<Draft extends DagDraft | FunctionDraft>(
-  { catalog }: Destination,
-  draft: Draft,
-): Draft {
-  const newest = { ...draft, edition: NEWEST_EDITION };
-  return catalog.checkNewFields(newest) === undefined ? newest : draft;
-}
 
 /** Returns the name under which the draft is registered. */
 async function register<Draft extends { readonly name: string }>(
@@ -201,7 +185,7 @@ export async function installExample(
     const source = withKeyPrefix(definition, delivered, prefix);
     const made = await draftFrom(functionName, source);
     if (!made.ok) return made;
-    const draft = inEdition(destination, made.value);
+    const draft = made.value;
     const name = await register(functionsIn(destination), draft);
     if (!name.ok) return name;
     names.set(draft.name, name.value);
@@ -216,7 +200,7 @@ export async function installExample(
       dag: (one: string) => dagNames.get(one) ?? one,
     };
     const draft = draftOf(name, { ...body, nodes: withCallees(body.nodes, rename) });
-    return register(dagsIn(destination), inEdition(destination, withHandler(draft, rename)));
+    return register(dagsIn(destination), withHandler(draft, rename));
   };
   for (const [name, body] of Object.entries(definition.subDags ?? {})) {
     const subDag = await registerDag(name, body);

@@ -302,19 +302,19 @@ test('old runs are forgotten, but for pinned ones, waiting ones and those in To 
   ]);
 });
 
-test('an old succeeded run that needs attention stays only in the edition', async () => {
+test('an old succeeded run that needs attention stays', async () => {
   const history = await historyOf();
   const first = await makeTestApp({ history });
   const { json, run } = await shopOf(first);
   const waiting = await run('dags/ask', { read: { key: 'user:bob' } });
   const source = "export default (id, cloud) => cloud.resume(id, 'lacking', 1)";
-  await json('PUT', 'functions/plain', { source });
-  await json('PUT', 'functions/newer', { source, edition: 2027 });
+  await json('PUT', 'functions/plain', { source: 'export default (id) => id' });
+  await json('PUT', 'functions/newer', { source });
   const plain = await run('functions/plain', { id: waiting });
   const newer = await run('functions/newer', { id: waiting });
   await expect
     .poll(async () => (await json('GET', 'invocations/groups?with=succeeded')).succeeded)
-    .toBe(2);
+    .toBe(1);
   await first.app.close();
   await using second = await makeTestApp({
     history: { ...history, ageMsMax: 1 },
@@ -335,16 +335,15 @@ test('an old run that is in To do only for an unanswered request keeps its entry
   const source = `export default async (to, cloud) => {
     await fetch('${service.url}', { method: 'POST', headers: { 'idempotency-key': cloud.invocation.key }, body: to });
     throw new Error('No text for ' + to) }`;
-  await json('PUT', 'functions/text', { source, edition: 2027 });
+  await json('PUT', 'functions/text', { source });
   await json('PUT', 'functions/undo', { source: 'export default () => 1' });
   const text = { id: 'text', function: 'text' };
   await json('PUT', 'dags/recovers', {
     nodes: [text, { id: 'mail', function: 'mail' }],
     edges: [{ from: 'text', to: 'mail', when: 'error' }],
-    edition: 2027,
   });
   const onFailure = { function: 'undo' };
-  await json('PUT', 'dags/undoes', { nodes: [text], edges: [], onFailure, edition: 2027 });
+  await json('PUT', 'dags/undoes', { nodes: [text], edges: [], onFailure });
   const ids = [
     await run('dags/recovers', { text: { to: ANN }, mail: { to: ANN } }),
     await run('dags/undoes', { text: { to: ANN } }),

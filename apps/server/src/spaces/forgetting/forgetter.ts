@@ -112,20 +112,14 @@ export class Forgetter {
   }
 
   /**
-   * Forgets the runs that have ended before this time, but for pinned ones and the failed ones in *To do*.
-   * Any other run in *To do* stays only in the edition: without it, nobody may be told that the run is
-   * there. One that is there only for a request without a committed answer stays without its data.
+   * Forgets the runs that have ended before this time, but for pinned ones and those in *To do*. One that is
+   * there only for a request without a committed answer stays without its data.
    */
   expire(beforeMs: number): Promise<void> {
-    const { catalog, cluster, runs, history } = this.#deps;
+    const { cluster, runs, history } = this.#deps;
     return this.#inTurn(async () => {
       const unrecorded = await runs.unrecorded();
-      const toDo = await runs.groups.members(
-        ({ status, target }) =>
-          status === 'failed' ||
-          status === 'suspended' ||
-          catalog.of(target.kind).newest(target)?.edition !== undefined,
-      );
+      const toDo = await runs.groups.members(() => true);
       const whole = toDo.filter(({ keepsWholeRun }) => keepsWholeRun !== false);
       const spared = [...unrecorded, ...whole].map(({ id }) => id);
       const outlined = new Set(toDo.map(({ id }) => id));

@@ -94,6 +94,7 @@ test('other content is refused without a choice, and a dry run changes nothing',
     updated: ALL.slice(1),
     unchanged: ['functions/first'],
     keys: { written: 4, replaced: 3, kept: 0 },
+    settingChanges: [{ name: 'triggers/daily', setting: 'consistency', to: 'causal' }],
   });
   expect((await space.run()).result).toBe(10);
   expect(await space.get('keys/a/counter')).toMatchObject({ kind: 'counter', value: 7 });
@@ -151,7 +152,7 @@ test('a problem names its part, and changes nothing', async () => {
     [{ triggers: [{ ...daily, dag: 'none' }] }, { type: 'unknown-dag', trigger: 'daily' }],
     [{ data: [{ key: 'k', kind: 'set', value: 1 }] }, { type: invalid, key: 'k' }],
     [{ data: [NEW.data[0], NEW.data[0]] }, { type: invalid, key: 'a/counter' }],
-    [{ stormglass: 2 }, { type: invalid }],
+    [{ stormglass: 3 }, { type: invalid }],
   ] as const)
     expect(await space.post({ ...NEW, onConflict: 'replace', ...part })).toMatchObject(problem);
   expect(await space.text()).toBe(before);

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { startShop } from '../../testkit/test-shop.ts';
 
-const edition = 2027;
 const wait = (id: string, more: object = {}) => ({ id, wait: { timeoutMs: 1e7, ...more } });
 const chain = (...nodes: { id: string }[]) => ({
   nodes,
@@ -18,8 +17,8 @@ async function start() {
     "async (failure) => { await post('page/' + encodeURIComponent(JSON.stringify(failure))) }",
   );
   await define('old', "async (failure) => { await post('old') }");
-  await put('triggers/page', { function: 'page', failure: {}, edition });
-  await put('triggers/old', { function: 'old', failure: {} });
+  await put('triggers/page', { function: 'page', failure: {} });
+  await put('triggers/old', { function: 'old', failure: { status: 'failed' } });
   await put(
     'dags/order',
     chain(wait('paid', { timeoutMs: 1_000, answer: 'yes-no' }), wait('sent')),
@@ -88,7 +87,7 @@ test('a dropped value needs attention, but not a second delivery, nor one for a 
   });
 });
 
-test('only a failure trigger of the edition is notified, once, and when the run has succeeded', async () => {
+test('only a failure trigger without a status is notified, once, and when the run has succeeded', async () => {
   const { accept, put, resume, notifications, sent, toDo, restart, advance } = await start();
   await put('dags/relay', chain({ id: 'hook', function: 'hook' }, wait('end')));
   const id = await accept('dags/order');

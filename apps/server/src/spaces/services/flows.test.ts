@@ -282,8 +282,7 @@ test('[EDGE2] [EDGE3] conditions see the code of an error, and cannot order a st
     onConflict: 'replace',
   };
   expect(await call('POST', 'bundles', { ...exported, deploy: true })).toMatchObject({
-    created: ['dags/moved'],
-    dagWarnings: [{ detail }],
+    type: 'ineffective-declaration',
   });
   expect(await call('POST', 'bundles', exported)).toMatchObject({ dagWarnings: [{ detail }] });
   const escaped = [{ when: String.raw`result == 'caf\u00e9\n'` }];

@@ -151,11 +151,9 @@ async function retryWithRenamedCallee({ define, put, fail, retry }) {
   return retry(failed);
 }
 
-describe('in the edition', () => {
-  const inEdition = () => start({ edition: 2027 });
-
+describe('by default', () => {
   test('[JUDGE1] a key that would go to another customer stops the retry, and an own key then sends only what is missing', async () => {
-    const { fail, retry, send, billWith, post, received, paid } = await inEdition();
+    const { fail, retry, send, billWith, post, received, paid } = await start({});
     const failed = await fail('bcd');
     const stopped = await retry(failed, 'abcd');
     expect(stopped).toMatchObject({ error: { ...STOPPED.error, node: 'job/bill[0]' } });
@@ -173,21 +171,21 @@ describe('in the edition', () => {
   });
 
   test('[JUDGE2] a request that has moved behind a checkpoint gets its response there', async () => {
-    const world = await inEdition();
+    const world = await start({});
     await usePages(world);
     expect(await world.retry(await world.fail('bcd'), 'abcd')).toMatchObject(GREEN);
     expect(world.paid()).toBe('abcd');
   });
 
   test('[JUDGE2] a request whose node was renamed in a DAG of `cloud.invoke` gets its earlier response', async () => {
-    const world = await inEdition();
+    const world = await start({});
     const retried = await retryWithRenamedCallee(world);
     expect(retried).toMatchObject({ ...GREEN, result: ['receipt of a', 'receipt of b'] });
     expect(world.received).toEqual(['a', 'b']);
   });
 
   test('[JUDGE2] a moved request without a response stops, until a person lets it leave', async () => {
-    const { billWith, post, statuses, fail, retry, paid } = await inEdition();
+    const { billWith, post, statuses, fail, retry, paid } = await start({});
     await billWith(post(DRAWN_KEY));
     statuses.push(200, 503);
     const failed = await fail('ab');
@@ -198,7 +196,7 @@ describe('in the edition', () => {
   });
 
   test('[JUDGE2] a key in the body does not change hands either', async () => {
-    const { billWith, post, fail, retry, received } = await inEdition();
+    const { billWith, post, fail, retry, received } = await start({});
     await billWith(post("''", `{ customer, key: ${CALL_KEY} }`));
     const failed = await fail('bc');
     expect([await retry(failed, 'c'), received]).toMatchObject([STOPPED, ['b', 'c']]);
@@ -206,7 +204,7 @@ describe('in the edition', () => {
   });
 
   test('[JUDGE1] a hash of the key that has changed hands is never green', async () => {
-    const { billWith, post, fail, retry } = await inEdition();
+    const { billWith, post, fail, retry } = await start({});
     await billWith(post(`${CALL_KEY}.slice(-12)`));
     expect(await retry(await fail('bc'), 'abc')).toMatchObject(
       markedFor('used for a different request'),
@@ -214,7 +212,7 @@ describe('in the edition', () => {
   });
 
   test('[JUDGE1] the retry of a node is judged like that of a run', async () => {
-    const { define, useDag, run, received } = await inEdition();
+    const { define, useDag, run, received } = await start({});
     await define(
       'job',
       `async (cloud) => {
@@ -227,7 +225,7 @@ describe('in the edition', () => {
   });
 
   test('[JUDGE3] of two equal items, the one that has taken the response to the other is sent', async () => {
-    const { define, useDag, billWith, post, fail, retry, paid } = await inEdition();
+    const { define, useDag, billWith, post, fail, retry, paid } = await start({});
     await define('due', "(cloud) => cloud.get('due')");
     await billWith(post(CALL_KEY), "if (customer === '-') return null;");
     await useDag({
@@ -246,7 +244,7 @@ describe('in the edition', () => {
   });
 
   test('the requests that a failed run keeps have no secret, and a response with one is not lent', async () => {
-    const { put, send, billWith, post, fail, retry, received } = await inEdition();
+    const { put, send, billWith, post, fail, retry, received } = await start({});
     const value = 'made-up-token-0123456789';
     await put('secrets/TOKEN', { value, hosts: [], readable: true });
     await billWith(post(DRAWN_KEY, "{ customer: cloud.secret('TOKEN') }"));
@@ -257,13 +255,13 @@ describe('in the edition', () => {
   });
 
   test('[JUDGE4] a retry without a trace of the failed run sends no key of a call', async () => {
-    const { fail, retry, received } = await inEdition();
+    const { fail, retry, received } = await start({});
     const failed = await fail('b', { trace: 'off' });
     expect([await retry(failed, 'ab'), received]).toMatchObject([STOPPED, ['b']]);
   });
 
   test('[JUDGE4] the request that a dry run sends is judged, and remembered', async () => {
-    const { fail, retry, billWith, post, paid } = await inEdition();
+    const { fail, retry, billWith, post, paid } = await start({});
     const failed = await fail('b');
     const sendFor = (due: string, call: number) =>
       retry(failed, due, { hold: { send: `next:job/bill[${call}]` } }, '?dryRun=hold');
@@ -274,9 +272,9 @@ describe('in the edition', () => {
   });
 });
 
-describe('without the edition', () => {
+describe('with onMismatch send', () => {
   test('[JUDGE5] a key that has gone to another customer marks the retry', async () => {
-    const { fail, retry, paid } = await start({});
+    const { fail, retry, paid } = await start({ onMismatch: 'send' });
     expect(await retry(await fail('bcd'), 'abcd')).toMatchObject(
       markedFor('used for a different request'),
     );
@@ -284,7 +282,7 @@ describe('without the edition', () => {
   });
 
   test('[JUDGE5] a request that has moved behind a checkpoint marks the retry', async () => {
-    const world = await start({});
+    const world = await start({ onMismatch: 'send' });
     await usePages(world);
     expect(await world.retry(await world.fail('bcd'), 'abcd')).toMatchObject(
       markedFor('a different idempotency key'),
@@ -292,12 +290,12 @@ describe('without the edition', () => {
   });
 
   test('[JUDGE5] a request whose node was renamed in a DAG of `cloud.invoke` marks the retry', async () => {
-    const retried = await retryWithRenamedCallee(await start({}));
+    const retried = await retryWithRenamedCallee(await start({ onMismatch: 'send' }));
     expect(retried).toMatchObject(markedFor('a different idempotency key'));
   });
 });
 
-describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
+describe.each([{ onMismatch: 'send' }, {}])('with %j', (settings) => {
   test('[JUDGE6] ordinary programs are neither stopped nor marked', async () => {
     const { fail, retry, billWith, post, define, statuses, paid, host } = await start(settings);
     expect(await retry(await fail('aa'))).toMatchObject(GREEN);

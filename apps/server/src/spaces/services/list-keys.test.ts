@@ -137,7 +137,7 @@ test.each([
 
 test('without eachKey a retry over moved items fails before it sends, and can be retried in turn', async () => {
   const { put, fail, retry, sent, paid, warningsOf } = await start();
-  const failed = await fail(billing(), [ANN, BEN, CY]);
+  const failed = await fail({ ...billing(), onMismatch: 'send' }, [ANN, BEN, CY]);
   for (const due of [
     [ABE, ANN, BEN, CY],
     [BEN, CY],
@@ -148,7 +148,7 @@ test('without eachKey a retry over moved items fails before it sends, and can be
       type: 'retry-does-not-fit',
       node: 'bill',
     });
-  await put('dags/d', billing({ eachKey: 'id' }));
+  await put('dags/d', { ...billing({ eachKey: 'id' }), onMismatch: 'send' });
   expect((await retry(failed, [ANN, BEN, CY])).error.detail).toContain('now has "eachKey"');
   expect(sent()).toHaveLength(3);
   await put('dags/d', billing());
@@ -231,7 +231,7 @@ test('the retry of a node around the list is held to the same rule', async () =>
   await put('dags/d', {
     nodes: [{ id: 'all', dag: 'inner', retry: { maxRetries: 1, delayMs: 0 } }],
   });
-  expect((await run()).error).toMatchObject({ type: 'retry-does-not-fit', node: 'all/bill' });
+  expect((await run()).error).toMatchObject({ type: 'retry-does-not-fit', node: 'all/bill[0]' });
   expect(sent()).toHaveLength(1);
 });
 

@@ -36,27 +36,14 @@ async function cancelWhileCharging(settings: object, headers?: Record<string, st
 const ASYNC = { prefer: 'respond-async' };
 
 test.each([ASYNC, undefined])(
-  '[SHIELD1] in the edition it is cancelled, and its handler gets its requests: %j',
+  '[SHIELD1] it is cancelled, and its handler gets its requests: %j',
   async (headers) => {
-    const { fail, ended } = await cancelWhileCharging({ edition: 2027 }, headers);
+    const { fail, ended } = await cancelWhileCharging({}, headers);
     const run = await fail();
     expect(run).toMatchObject({
       status: 'cancelled',
       error: { detail: expect.stringContaining('Down.') },
     });
     expect((await ended(run.handledBy)).result).toEqual({ type: 'cancelled', requests: 1 });
-  },
-);
-
-test.each([ASYNC, undefined])(
-  '[SHIELD1] without it the run stays failed and says so, and its retry warns: %j',
-  async (headers) => {
-    const { id, fail, send, warningsOf } = await cancelWhileCharging({}, headers);
-    const run = await fail();
-    expect(run).toMatchObject({ status: 'failed', error: { cancellationPending: true } });
-    expect(run).not.toHaveProperty('handledBy');
-    const body = { rerun: { invocation: id }, arguments: { charge: { to: 'up' } } };
-    const { invocation } = await send('POST', 'dags/buy/invocations', body);
-    expect(await warningsOf(invocation)).toContainEqual(expect.stringContaining('was cancelled'));
   },
 );

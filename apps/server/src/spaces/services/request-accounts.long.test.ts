@@ -33,7 +33,7 @@ async function startLedger() {
   return { ...service, acted, statuses, post };
 }
 
-async function start(settings: object = { edition: 2027 }) {
+async function start(settings: object = {}) {
   const [shop, bank, mail] = [await startShop(), await startLedger(), await startLedger()];
   const { put, define, send, find } = shop;
   await put('outbound-hosts', { hosts: [bank.host, mail.host] });
@@ -42,7 +42,7 @@ async function start(settings: object = { edition: 2027 }) {
     'page',
     "(failure, cloud) => cloud.update('told', (all = []) => [...all, failure.error.message])",
   );
-  await put('triggers/page', { function: 'page', failure: {}, edition: 2027 });
+  await put('triggers/page', { function: 'page', failure: {} });
   const [accept, payWith] = [
     async (dag: object) => {
       await put('dags/d', { ...dag, ...settings });
@@ -78,7 +78,7 @@ async function start(settings: object = { edition: 2027 }) {
   };
 }
 
-describe.each([{}, { edition: 2027 }])('with %j', (settings) => {
+describe.each([{ onMismatch: 'send' }, {}])('with %j', (settings) => {
   test.each([
     ['an error edge', orElse(call('pay'))],
     ['catch', chain(call('catches'))],
@@ -165,8 +165,7 @@ test("[JUDGE5] an endpoint's rollback leaves its payment to a person only if it 
   const { bank, define, put, settled, toDo } = await start();
   const { url } = await put('triggers/buy', {
     function: 'pay',
-    http: { method: 'POST', path: '/buy', auth: 'none' },
-    edition: 2027,
+    http: { method: 'POST', path: '/buy', auth: 'none', rollbackOn4xx: true },
   });
   const concernsAfter = async (step: string) => {
     await define(

@@ -228,7 +228,7 @@ test('a misspelt error type gets a warning with the nearest type, and fails no d
   const warning = { id: 'invalid-condition', detail: expect.stringContaining("'cancelled'?") };
   const source = 'export default () => 1';
   expect(await put('functions/one', { source, onFailure })).toMatchObject({ warnings: [warning] });
-  const dags = [{ ...ORDERS, name: 'orders', edition: 2027, onFailure }];
+  const dags = [{ ...ORDERS, name: 'orders', onFailure }];
   const bundle = { stormglass: 1, deploy: true, onConflict: 'replace', dags };
   expect(await send('POST', 'bundles', bundle)).toMatchObject({
     code: 200,

@@ -1,7 +1,6 @@
 /** The dialog of a DAG's own settings. A change is an edit, saved like any other. */
 import { useState } from 'react';
 import { getDocument, performGesture } from '../../base/document/document-store.ts';
-import { EditionField } from '../../author/objective/EditionField.tsx';
 import { HandlerFields } from '../../author/objective/HandlerFields.tsx';
 import { LimitFields } from '../../author/objective/LimitFields.tsx';
 import { ObjectiveFields } from '../../author/objective/ObjectiveFields.tsx';
@@ -23,7 +22,6 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
     performGesture('Change the settings', command);
     return undefined;
   };
-  const mayRunShield = getDocument().nodes.some((node) => node.shield ?? node.dag);
   return (
     <ActionDialog title={`Settings of ${dag}`} action="Apply" perform={perform} onClose={onClose}>
       <Field
@@ -37,16 +35,7 @@ export function DagSettings({ dag, onClose }: DagSettingsProps) {
       <HandlerFields form={form} onChange={setForm} />
       <LimitFields form={form} onChange={setForm} keyExample="node.port.field" />
       <ObjectiveFields form={form} onChange={setForm} />
-      <EditionField
-        traits={mayRunShield ? ['dag', 'runs-shield'] : ['dag']}
-        settings={form}
-        before={getDocument().edition}
-        onChange={(edition) => setForm({ ...form, edition })}
-      />
-      <p>
-        They apply to all callers once you publish the DAG. Its functions and triggers each have
-        their own edition.
-      </p>
+      <p>They apply to all callers once you publish the DAG.</p>
     </ActionDialog>
   );
 }

@@ -20,7 +20,6 @@ export interface DagForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly level: ConsistencyLevel;
   readonly timeout: string;
   readonly runName: string;
-  readonly edition: number | undefined;
 }
 
 export const dagFormOf = ({
@@ -29,10 +28,8 @@ export const dagFormOf = ({
   objective,
   onFailure,
   limits,
-  edition,
   runName = '',
 }: DagDocument): DagForm => ({
-  edition,
   runName,
   ...objectiveFormOf(objective),
   ...handlerFormOf(onFailure),
@@ -63,7 +60,6 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
     onFailure,
     limits,
     runName: form.runName.trim() || null,
-    ...(form.edition !== document.edition && { edition: form.edition ?? null }),
     ...(isLevelChanged && { consistency: form.level }),
   };
 }

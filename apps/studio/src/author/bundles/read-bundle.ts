@@ -1,6 +1,7 @@
 /** Reads a bundle from a file or a text, or explains why it is none. */
 import { type Bundle, bundleBody } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
+import { migrateBundle } from '@stormglass/migrations';
 import { isRecord } from '../../base/document/stored-document.ts';
 import { readTextFile } from '../../base/ui/read-text-file.ts';
 
@@ -23,7 +24,7 @@ export async function readBundle(item: File | string): Promise<ReadBundle> {
   if (!isRecord(value) || !('stormglass' in value))
     return refuse('has no field "stormglass". Drop a single DAG or function onto the canvas.');
   if ('schedule' in value || 'level' in value) return refuse('is an experiment. The Lab opens it.');
-  const checked = bundleBody.safeParse(value);
+  const checked = bundleBody.safeParse(migrateBundle(value));
   if (checked.success) {
     // What gets replaced or enabled is the reader's choice, whatever the file says.
     const { onConflict: _choice, enableTriggers: _enables, ...bundle } = checked.data;

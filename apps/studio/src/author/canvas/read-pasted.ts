@@ -1,6 +1,7 @@
 /** Parses pasted or dropped text as a DAG, a function or a bundle, or explains why it is none. Pure. */
 import { dagBody, type DagBody, functionBody, type FunctionBody } from '@stormglass/contract';
 import { parseJsonText } from '@stormglass/core';
+import { migrateBody } from '@stormglass/migrations';
 import { isRecord } from '../../base/document/stored-document.ts';
 
 export type Pasted =
@@ -24,7 +25,7 @@ export function readPasted(text: string): Pasted {
     return refuse('It is binary, or UTF-16 that was read as UTF-8. Save it as UTF-8.');
   const parsed = parseJsonText(text);
   if (!parsed.ok) return refuse(`It ${parsed.reason}`);
-  const { value } = parsed;
+  const value = migrateBody(parsed.value);
   if (isRecord(value) && 'stormglass' in value) return { kind: 'bundle' };
   const format = foreignFormatOf(value);
   if (format !== undefined)

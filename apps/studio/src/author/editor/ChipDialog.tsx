@@ -4,7 +4,7 @@
  */
 import { ifUnchanged, putFunction } from '@stormglass/client';
 import type { FunctionBody, FunctionDetail } from '@stormglass/contract';
-import { functionForms, traitsOfFunction } from '@stormglass/core';
+import { functionForms } from '@stormglass/core';
 import { X } from 'lucide-react';
 import { lazy, useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
@@ -17,7 +17,6 @@ import {
 } from '../../base/document/function-store.ts';
 import { draftUnpublished } from '../library/create-function.ts';
 import { draftOf } from '../saving/function-drafts.ts';
-import { EditionField } from '../objective/EditionField.tsx';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
 import { LimitFields } from '../objective/LimitFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
@@ -266,12 +265,6 @@ function Settings({ saved, onOpen, onClose }: Props) {
         choices={KEY_ORIGINS}
         value={form.idempotencyKeys}
         onChange={(idempotencyKeys) => setForm({ ...form, idempotencyKeys })}
-      />
-      <EditionField
-        traits={traitsOfFunction(saved)}
-        settings={{ annotations: saved.annotations, edition: form.edition }}
-        before={saved.edition}
-        onChange={(edition) => setForm({ ...form, edition })}
       />
       <div className={dialog['pair']}>
         <Button isDisabled={isChanged} onPress={() => onOpen({ kind: 'env' })}>

@@ -13,7 +13,6 @@ import { checkRunName } from '../objective/run-name-form.ts';
 
 type Settings = Pick<
   FunctionBody,
-  | 'edition'
   | 'timeoutMs'
   | 'memoryMb'
   | 'objective'
@@ -31,7 +30,6 @@ type Settings = Pick<
 export const FOUND_FORM = 'found';
 
 export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
-  readonly edition: number | undefined;
   readonly timeout: string;
   readonly memory: string;
   readonly runName: string;
@@ -46,7 +44,6 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   ...objectiveFormOf(saved.objective),
   ...handlerFormOf(saved.onFailure),
   ...limitsFormOf(saved.limits),
-  edition: saved.edition,
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
   runName: saved.runName ?? '',
@@ -80,7 +77,6 @@ export function settingsOf(
   if (typeof objective === 'string') return objective;
   const needs = form.needs.match(/[^\s,]+/gu) ?? [];
   return {
-    edition: form.edition,
     timeoutMs,
     memoryMb,
     objective: objective ?? undefined,

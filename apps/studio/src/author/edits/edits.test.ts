@@ -290,10 +290,13 @@ describe('the marks of blocks', () => {
       pathsOf(sketch.document, sketch.callees, rollbacksOf(drawnWith(body))).marks.map(
         ({ kind }) => kind,
       );
-    const before = { http, edition: 2027, enabled: true };
+    const before = { http, enabled: true };
     const [{ body, etag }] = keepPutsCommands(drawnWith(before), 502);
     expect([kindsWith(before), kindsWith(body), etag]).toEqual([['dropped'], [], 'a']);
-    expect(rollbacksOf(drawnWith(body))).toEqual({ rollbackOn4xx: true, rollbackOn5xx: false });
+    expect(rollbacksOf(drawnWith(body))).toMatchObject({
+      rollbackOn4xx: true,
+      rollbackOn5xx: false,
+    });
   });
 
   test('a Put from a Get before a wait, and not from one after it', () => {

@@ -98,7 +98,7 @@ test('a run does what its preview has shown', async () => {
       for (const { name: key, value, kind } of STORED)
         await api.invokeFunction('store', { key: prefix + key, value, kind });
       const http = { method: 'POST', path: `/${name}`, auth: 'none' } as const;
-      const { url } = await unwrap(putTrigger(client, name, { dag: name, edition: 2027, http }));
+      const { url } = await unwrap(putTrigger(client, name, { dag: name, http }));
       ledger.splice(0);
       const headers = { ...request.headers, 'content-type': 'application/json' };
       const response = await fetch(`${url}?${new URLSearchParams(request.query)}`, {

@@ -32,7 +32,7 @@ const CALLERS = Array.from({ length: 100 }, (_, n) => n);
 async function publish(name: string, drawer: Drawer, consistency = 'causal') {
   await api.putDag(name, { ...toDagBody(drawer.sketch.document), consistency });
   const http = { method: 'POST', path: `/${name}`, auth: 'none' } as const;
-  const { url } = await unwrap(putTrigger(client, name, { dag: name, edition: 2027, http }));
+  const { url } = await unwrap(putTrigger(client, name, { dag: name, http }));
   return async (n: unknown) => {
     const headers = { 'content-type': 'application/json' };
     const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify({ n }) });

@@ -41,7 +41,7 @@ async function called(cards: readonly object[], body: object) {
   }
   await api.putDag(name, toDagBody(drawer.sketch.document));
   const http = { method: 'POST', path: `/${name}`, auth: 'none' } as const;
-  const { url } = await unwrap(putTrigger(client, name, { dag: name, edition: 2027, http }));
+  const { url } = await unwrap(putTrigger(client, name, { dag: name, http }));
   const headers = { 'content-type': 'application/json' };
   const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
   const { detail, invocation } = await response.json();

@@ -7,7 +7,7 @@ import { isChip } from '../../base/document/form-values.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { lostUpdateWarnings } from '../problems/lost-updates.ts';
 import type { Sketch } from '../drawing/sketch.ts';
-import { dropsPuts, ROLLS_BACK } from '../triggers/rollbacks.ts';
+import { dropsPuts, failsAfterPuts, ROLLS_BACK } from '../triggers/rollbacks.ts';
 import {
   type CardPreview,
   type PreviewOperation,
@@ -168,6 +168,11 @@ export function exampleWordsOf(
   const isDropped = dropsPuts(rollbacks, Number(status)) && !waits;
   const puts = isDropped ? [] : writesText(running.flatMap(({ operations }) => operations));
   const firstPut = running.find(({ operations }) => operations.some(isWrite));
+  if (isDropped && firstPut && failsAfterPuts(rollbacks, Number(status)))
+    return {
+      lead: `The run would fail, since it responds ${Number(status)} after ${firstPut.card.id}.`,
+      rest: 'Choose at Respond whether the endpoint keeps the puts.',
+    };
   const called = code.length === 1 ? code[0]?.card.id : countText(code.length, 'function');
   const all = running.flatMap((playedCard) => [
     ...(playedCard === code[0] ? [`runs ${called}`] : []),

@@ -1,11 +1,6 @@
 /** Publishes some nodes as a new DAG, since a node runs only a published one. */
 import { importBundle } from '@stormglass/client';
-import {
-  type DagName,
-  type FunctionName,
-  functionsCalledBy,
-  NEWEST_EDITION,
-} from '@stormglass/core';
+import { type DagName, type FunctionName, functionsCalledBy } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { loadDags } from '../../base/document/callee-store.ts';
 import { type DagDocument, toDagBody } from '../../base/document/document.ts';
@@ -62,14 +57,13 @@ export async function publishPart(
   });
   const paths = [`dags/${name}`, ...functions.map((fn) => `functions/${fn.name}`)];
   const saved = await importBundle(backend, {
-    stormglass: 1,
+    stormglass: 2,
     onConflict: 'replace',
     functions,
     dags: [
       {
         ...toDagBody(atOrigin(part)),
         name,
-        edition: NEWEST_EDITION,
         respondWith: respondersOf(part),
       },
     ],

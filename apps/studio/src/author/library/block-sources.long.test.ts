@@ -167,9 +167,7 @@ test('a response has a long id as a string, even if a number would print the sam
 test('an endpoint reads those bodies alike', async () => {
   await api.putFunction('echo', 'export default (request) => [request.body]');
   const http = { method: 'POST', path: '/echo', auth: 'none' } as const;
-  const { url = '' } = await unwrap(
-    putTrigger(api.client, 'echo', { function: 'echo', edition: 2027, http }),
-  );
+  const { url = '' } = await unwrap(putTrigger(api.client, 'echo', { function: 'echo', http }));
   for (const [type, bytes, result] of BODIES) {
     const sent = { method: 'POST', headers: { 'content-type': type }, body: new Uint8Array(bytes) };
     expect(await (await fetch(url, sent)).json(), type).toEqual([result]);

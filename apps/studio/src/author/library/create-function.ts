@@ -1,7 +1,7 @@
 /** Creating a function as a draft. The server only checks it, so nobody else sees it yet. */
 import { previewFunction } from '@stormglass/client';
 import type { FunctionBody } from '@stormglass/contract';
-import { type FunctionName, NAME_PATTERN, NEWEST_EDITION } from '@stormglass/core';
+import { type FunctionName, NAME_PATTERN } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import {
   editFunction,
@@ -49,8 +49,7 @@ export const createFunction = async (
   name: FunctionName,
   body: FunctionBody = { source: functionTemplate(name) },
 ): Promise<string | undefined> =>
-  nameErrorOf(backend, name) ??
-  draftUnpublished(backend, name, { edition: NEWEST_EDITION, ...body });
+  nameErrorOf(backend, name) ?? draftUnpublished(backend, name, body);
 
 /**
  * Gives a draft another language, and that language's starting text if it still has its own.

@@ -9,7 +9,7 @@ import {
   type StoredForm,
   storedFormOf,
 } from '../../base/document/forms.ts';
-import { dropsPuts, type Rollbacks } from '../triggers/rollbacks.ts';
+import { dropsPuts, failsAfterPuts, type Rollbacks } from '../triggers/rollbacks.ts';
 import type { Mark } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
@@ -55,6 +55,11 @@ export function droppedMarks(paths: PathAnalysis, node: NodeId, rollbacks: Rollb
       headline: [`What ${node} does is dropped`, `if the run responds ${response.status}`],
       title: `A ${response.status} rolls the run back`,
       text: `With a status of ${String(response.status).charAt(0)}xx, the endpoint keeps none of the run’s puts and resumes. You can turn that off.`,
+      ...(failsAfterPuts(rollbacks, response.status) && {
+        headline: ['The run fails', `if it responds ${response.status} after ${node}`],
+        title: `A ${response.status} fails the run`,
+        text: 'The endpoint does not say whether a 4xx keeps the run’s puts and resumes. Keep them, or choose to roll back under More at the start.',
+      }),
     };
   });
 }

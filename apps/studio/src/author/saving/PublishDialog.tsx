@@ -128,7 +128,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
     }
     choose('confirm');
   }
-  const { signatures, breaks, warnings, dagWarnings, exposing = [], fixedKeys = [] } = question;
+  const { signatures, breaks, warnings, dagWarnings, fixedKeys = [] } = question;
   const unfit =
     question.resumers?.filter(({ incompatibility }) => incompatibility !== undefined) ?? [];
   const isHarmful = breaks.length + unfit.length > 0;
@@ -202,13 +202,6 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           onLeave={() => choose('cancel')}
           onEdited={() => choose('edited')}
         />
-        {exposing.length > 0 && (
-          <Notice tone="warning" data-testid="exposing-endpoints">
-            Callers of <strong>{exposing.join(', ')}</strong> can set the URLs and keys of this
-            DAG’s blocks, and name any secret. To close those ports, click the start, and choose the
-            edition under More.
-          </Notice>
-        )}
         {fixedKeys.map(({ node, name }) => (
           <Notice key={node} tone="warning" data-testid="fixed-key">
             The <code>{name}</code> of <strong>{node}</strong> {FIXED_KEY_EFFECT}

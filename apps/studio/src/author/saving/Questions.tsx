@@ -1,8 +1,5 @@
 /** The dialogs of a draft: a version conflict, publishing and discarding. */
 import { useStore } from 'zustand';
-import { Link } from 'wouter';
-import { triggersAddress } from '../../base/address/addresses.ts';
-import { namesText } from '../../base/text/phrases.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { SideBySide } from '../../base/diff/SideBySide.tsx';
@@ -11,7 +8,6 @@ import {
   type Choice,
   type ConflictQuestion,
   type DiscardQuestion,
-  type OpenPortsQuestion,
   questionStore,
 } from './question-store.ts';
 import styles from '../../base/ui/Dialog.module.css';
@@ -61,44 +57,6 @@ function Conflict({ question: { name, mine, theirs }, choose }: Asking<ConflictQ
   );
 }
 
-function OpenPorts({ question: { endpoints }, choose }: Asking<OpenPortsQuestion>) {
-  const outer = endpoints.filter(({ close }) => close === undefined);
-  return (
-    <Dialog
-      title="Callers could change the blocks"
-      isOpen
-      onClose={() => choose('cancel')}
-      actions={
-        <>
-          <Button onPress={() => choose('cancel')}>Not yet</Button>
-          {outer.length === 0 && (
-            <Button variant="primary" onPress={() => choose('confirm')}>
-              Close the ports
-            </Button>
-          )}
-        </>
-      }
-    >
-      <div className={styles['form']}>
-        <p>
-          Whoever calls <strong>{namesText(endpoints.map(({ name }) => name))}</strong> could set
-          the URLs and keys of the blocks, and name any secret. So the draft cannot be published
-          until those ports are closed. The ports of functions stay as they are.
-        </p>
-        {outer.map(({ name, dag }) => (
-          <p key={name}>
-            {name} belongs to {dag}, which runs this DAG.{' '}
-            <Link href={triggersAddress({ kind: 'dag', name: dag }, { trigger: name })}>
-              Choose its edition there
-            </Link>
-            .
-          </p>
-        ))}
-      </div>
-    </Dialog>
-  );
-}
-
 function Discard({ question: { names, unpublished }, choose }: Asking<DiscardQuestion>) {
   return (
     <Dialog
@@ -129,7 +87,6 @@ export function Questions() {
   if (pending === undefined) return null;
   const { question, choose } = pending;
   if (question.kind === 'publish') return <PublishDialog question={question} choose={choose} />;
-  if (question.kind === 'open-ports') return <OpenPorts question={question} choose={choose} />;
   return question.kind === 'conflict' ? (
     <Conflict question={question} choose={choose} />
   ) : (

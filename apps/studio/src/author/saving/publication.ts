@@ -1,14 +1,7 @@
 /** The effects of publishing: the definitions that change, and the DAGs and triggers that use them. Pure. */
 import type { BundleImported, DagDetail, TriggerDetail } from '@stormglass/contract';
-import {
-  type DagName,
-  type DagNode,
-  functionsCalledBy,
-  settingOf,
-  withSubDags,
-} from '@stormglass/core';
+import { type DagName, functionsCalledBy, withSubDags } from '@stormglass/core';
 import type { TriggerChange } from '../../base/document/document.ts';
-import { fillsTemplates } from '../../base/document/block-functions.ts';
 import type { FixedKey } from '../../base/document/fixed-key.ts';
 import type { BlockChange } from '../../base/diff/block-changes.ts';
 import type { Resumer } from '../problems/unfit-resumes.ts';
@@ -49,8 +42,6 @@ export interface Publication {
         readonly blocks?: readonly BlockChange[];
       }
     | undefined;
-  /** The endpoints whose callers can set the texts of the open DAG's blocks. */
-  readonly exposing?: readonly string[];
   /** The open DAG's requests whose idempotency key is the same in all runs. */
   readonly fixedKeys?: readonly FixedKey[] | undefined;
   readonly warnings?: BundleImported['warnings'];
@@ -103,19 +94,4 @@ export function reachOf(
     warnings,
     dagWarnings,
   };
-}
-
-/** A caller who can fill a function's `templates` can name any secret, so these are worth a warning. */
-export function exposingEndpointsOf(
-  nodes: readonly DagNode[],
-  { changes, triggers }: Pick<Publication, 'changes' | 'triggers'>,
-): string[] {
-  if (!nodes.some(fillsTemplates)) return [];
-  const changed = changes.flatMap(({ name, body }) => (body ? { ...body, name } : []));
-  return [...changed, ...triggers]
-    .filter(({ dag, http }) => dag !== undefined && http !== undefined)
-    .filter(
-      ({ open, edition }) => settingOf({ open, edition: edition ?? undefined }, 'open') === '*',
-    )
-    .map(({ name }) => name);
 }

@@ -20,7 +20,6 @@ import {
   getDocument,
   hasUnsavedChanges,
   keepMine,
-  performGesture,
   persistDocument,
   takeNewer,
 } from '../../base/document/document-store.ts';
@@ -43,9 +42,7 @@ import { hasEditorDraft } from './editor-draft.ts';
 import { fixedKeysOf } from '../../base/document/fixed-key.ts';
 import { followInFields, inGraph, isAffected } from './follow-parameters.ts';
 import { type CheckedDraft, checkDrafts, draftOf, mayReplace } from './function-drafts.ts';
-import { exposingEndpointsOf, reachOf } from './publication.ts';
-import { getCallees } from '../../base/document/callee-store.ts';
-import { openEndpointsOf } from './open-endpoints.ts';
+import { reachOf } from './publication.ts';
 import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
@@ -114,7 +111,7 @@ const withRenames = <T extends Parameters<typeof inGraph>[0]>(
 
 const bundleOf = ({ functions, dag, followers }: Parts): BundleBody => ({
   ...triggerFieldsOf(dag),
-  stormglass: 1,
+  stormglass: 2,
   onConflict: 'replace',
   functions: functions.map(({ body }) => body),
   dags: [...(dag ? [{ ...toDagBody(dag.document), name: dag.name }] : []), ...followers],
@@ -223,17 +220,6 @@ async function confirmAndSend(
     ],
     blocks: before ? blockChangesOf({ ...before, functions }, { ...after, functions }) : [],
   };
-  const dagOf = (name: DagName) => dags.find((candidate) => candidate.name === name);
-  const endpoints = dag ? openEndpointsOf(dag, reach.triggers, getCallees(backend), dagOf) : [];
-  if (endpoints.length > 0) {
-    if ((await promptUser({ kind: 'open-ports', endpoints })) !== 'confirm') return 'ended';
-    performGesture(
-      'Close the ports of the blocks',
-      ...endpoints.flatMap(({ close }) => close ?? []),
-    );
-    return 'changed-meanwhile';
-  }
-  const exposing = exposingEndpointsOf(dag?.document.nodes ?? [], reach);
   const fixedKeys = dag && fixedKeysOf(dag.document);
   const resumers =
     before && after
@@ -246,7 +232,6 @@ async function confirmAndSend(
     followers,
     open,
     resumers,
-    exposing,
     fixedKeys,
   } as const;
   const choice = reach.changes.length > 0 ? await promptUser(question) : 'confirm';

@@ -1,6 +1,5 @@
 /** The question to the user on which publishing or discarding is waiting. */
 import { createStore } from 'zustand/vanilla';
-import type { OpenEndpoint } from './open-endpoints.ts';
 import type { Publication } from './publication.ts';
 
 export interface ConflictQuestion {
@@ -22,12 +21,7 @@ export interface DiscardQuestion {
   readonly unpublished: readonly string[];
 }
 
-export interface OpenPortsQuestion {
-  readonly kind: 'open-ports';
-  readonly endpoints: readonly OpenEndpoint[];
-}
-
-type Question = ConflictQuestion | OpenPortsQuestion | PublishQuestion | DiscardQuestion;
+type Question = ConflictQuestion | PublishQuestion | DiscardQuestion;
 
 /** `edited`: a button of the dialog has changed the draft, so the question is out of date. */
 export type Choice = 'cancel' | 'confirm' | 'take-theirs' | 'edited';

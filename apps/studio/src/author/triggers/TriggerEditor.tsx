@@ -10,7 +10,7 @@ import { Button } from '../../base/ui/Button.tsx';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { DayZoneNotice } from './DayZoneNotice.tsx';
-import { ClosedPorts, EditionRow } from './EditionRows.tsx';
+import { ClosedPorts } from './ClosedPorts.tsx';
 import { Gives } from './Gives.tsx';
 import { LastRuns } from './LastRuns.tsx';
 import { curlLineOf } from './open-ports.ts';
@@ -192,7 +192,6 @@ export function TriggerEditor(props: TriggerEditorProps) {
         {form.kind === 'http' && <CallerFields {...fields} />}
         <RunFields {...fields} />
         <ClosedPorts {...fields} ports={ports ?? []} />
-        <EditionRow {...fields} ports={ports ?? []} />
         {mayChange && (
           <div className={styles['foot']} data-unsaved={draft !== undefined}>
             {saving.problem !== undefined && <Notice tone="danger">{saving.problem}</Notice>}

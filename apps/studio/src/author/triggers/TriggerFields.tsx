@@ -1,7 +1,7 @@
 /** The fields of a trigger's form, by kind. */
 import { listDags, listFunctions } from '@stormglass/client';
 import { type TriggerDetail, triggerMethods } from '@stormglass/contract';
-import { type ChangeCause, changeCauses, settingOf } from '@stormglass/core';
+import { type ChangeCause, changeCauses } from '@stormglass/core';
 import { useId } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
@@ -20,6 +20,12 @@ import { useNow } from './use-triggers.ts';
 import { useOwnFunctions } from '../../base/blocks/use-block-functions.ts';
 import page from '../../base/page/Page.module.css';
 import styles from './Triggers.module.css';
+
+const ON_4XX = [
+  { id: 'roll-back', label: 'Rolls the write back', setting: true },
+  { id: 'commit', label: 'Keeps the write', setting: false },
+  { id: 'fail', label: 'Fails the run', setting: undefined },
+];
 
 export interface FieldsProps {
   readonly form: TriggerForm;
@@ -213,21 +219,21 @@ export function CallerFields(props: FieldsProps) {
         <label className={styles['option']}>
           <input
             type="checkbox"
-            checked={settingOf(form, 'rollbackOn5xx')}
+            checked={form.rollbackOn5xx !== false}
             disabled={!mayChange}
             onChange={({ target }) => change({ rollbackOn5xx: target.checked })}
           />
           Roll back on a 5xx response
         </label>
-        <label className={styles['option']}>
-          <input
-            type="checkbox"
-            checked={settingOf(form, 'rollbackOn4xx') === true}
-            disabled={!mayChange}
-            onChange={({ target }) => change({ rollbackOn4xx: target.checked })}
-          />
-          Roll back on a 4xx response
-        </label>
+        <Select
+          label="A 4xx response after a write"
+          isDisabled={!mayChange}
+          choices={ON_4XX}
+          value={ON_4XX.find(({ setting }) => setting === form.rollbackOn4xx)?.id ?? 'fail'}
+          onChange={(chosen) =>
+            change({ rollbackOn4xx: ON_4XX.find(({ id }) => id === chosen)?.setting })
+          }
+        />
       </Row>
     </>
   );
@@ -403,6 +409,15 @@ export function FailureFields({ form, change }: FieldsProps) {
         value={form.watched ? targetText(form.watched) : NO_TARGET}
         onChange={(id) => change({ watched: find(id) })}
       />
+      <label className={styles['option']}>
+        <input
+          type="checkbox"
+          checked={form.isOnlyFailed !== true}
+          disabled={!useMayChange()}
+          onChange={({ target }) => change({ isOnlyFailed: !target.checked })}
+        />
+        Also runs that have not failed, but need attention
+      </label>
       <p>
         A failure that no handler handles starts a run, at most one a minute for each cause. The
         failed run can still be retried.

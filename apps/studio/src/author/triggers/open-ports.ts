@@ -1,13 +1,6 @@
 /** Where the open ports of a trigger's target get their values, and a call that gives them all. Pure. */
 import type { FunctionSummary, TriggerDetail } from '@stormglass/contract';
-import {
-  type DagEdge,
-  type DagNode,
-  type DagOf,
-  openPorts,
-  settingOf,
-  signaturesOf,
-} from '@stormglass/core';
+import { type DagEdge, type DagNode, type DagOf, openPorts, signaturesOf } from '@stormglass/core';
 import { quoted } from '../../base/run/form/curl-line.ts';
 import { typedText } from '../../base/run/form/invocation-form.ts';
 import { FORM_PORT, offeredPorts } from '../../base/document/forms.ts';
@@ -27,6 +20,8 @@ export interface OpenPort {
   readonly isEvent: boolean;
   /** It has a value without a caller, so an endpoint may close it. */
   readonly hasValue?: true;
+  /** That value comes from a DAG, and is not only a parameter's default. */
+  readonly isSetByDag?: true;
 }
 
 /** `none`: a trigger without a caller has no value for the port, or an endpoint has closed it. */
@@ -49,6 +44,20 @@ const takesEvent = (summary: Signature | undefined): boolean =>
   summary?.runsAs === undefined
     ? summary?.parameters.join() === 'event' && summary.optional.join() === 'event'
     : summary.runsAs !== 'ports';
+
+/** Whether the node, or one inside its sub-DAG, sets the port's value or time. */
+function isSetIn(node: DagNode, port: string, dagOf?: DagOf, seen = new Set<string>()): boolean {
+  if (node.arguments?.[port] !== undefined || (node.wait !== undefined && port === 'until'))
+    return true;
+  if (node.dag === undefined || seen.has(node.dag)) return false;
+  const { nodes = [], edges = [] } = dagOf?.(node.dag) ?? {};
+  seen.add(node.dag);
+  return nodes.some(
+    (inner) =>
+      edges.every(({ to, parameter }) => to !== inner.id || parameter !== port) &&
+      isSetIn(inner, port, dagOf, seen),
+  );
+}
 
 export function openPortsOf(
   graph: Graph,
@@ -74,12 +83,16 @@ export function openPortsOf(
       row === 0 && node?.function !== undefined && takesEvent(functionOf(node.function));
     const hasOwn = node?.wait === undefined ? !required && !isEvent : name === 'until';
     const hasValue = hasOwn || node?.arguments?.[name] !== undefined;
-    return { node: id, name, row, isRequired: required, isEvent, ...(hasValue && { hasValue }) };
+    const isSetByDag = node !== undefined && isSetIn(node, name, dagOf);
+    return {
+      ...{ node: id, name, row, isRequired: required, isEvent },
+      ...(hasValue && { hasValue }),
+      ...(isSetByDag && { isSetByDag }),
+    };
   });
 }
 
 type Sourced = Pick<TriggerDetail, 'dag' | 'arguments' | 'key' | 'failure' | 'open'> & {
-  readonly edition?: number | null | undefined;
   readonly http?: { readonly path: string } | undefined;
 };
 
@@ -87,7 +100,7 @@ const hasMember = (value: unknown, name: string): boolean =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, name);
 
 export function sourceOf(
-  { node, name, isEvent, hasValue }: OpenPort,
+  { node, name, isEvent, hasValue, isSetByDag }: OpenPort,
   trigger: Sourced,
 ): PortSource {
   const { dag, http, arguments: fixed } = trigger;
@@ -98,8 +111,10 @@ export function sourceOf(
   if (isEvent) return 'event';
   if (name === 'request') return 'request';
   if (http.path.includes(`{${name}}`) || http.path.includes(`{${name}+}`)) return 'path';
-  const opened = settingOf({ open: trigger.open, edition: trigger.edition ?? undefined }, 'open');
-  const isOpen = dag === undefined || opened === '*' || opened.includes(`${node}.${name}`);
+  const { open = [] } = trigger;
+  const isOpened =
+    open === 'defaults' ? !isSetByDag : open === '*' || open.includes(`${node}.${name}`);
+  const isOpen = dag === undefined || isOpened;
   return hasValue === true && !isOpen ? 'none' : 'caller';
 }
 

@@ -10,7 +10,9 @@ const http = { method: 'POST', path: '/orders/{id}', auth: 'api-key' } as const;
 
 test.each<Omit<TriggerDetail, keyof typeof saved>>([
   { function: 'f', http },
-  { dag: 'd', http, edition: 2027, open: ['list.cursor'], decodeCharset: false },
+  { dag: 'd', http, open: ['list.cursor'], publicAddress: false },
+  { dag: 'd', http, open: 'defaults' },
+  { function: 'f', failure: { status: 'failed' } },
   {
     dag: 'd',
     http: {
@@ -35,8 +37,8 @@ test.each<Omit<TriggerDetail, keyof typeof saved>>([
   expect(bodyOf(form, false)).toEqual({ ...body, enabled: false });
 });
 
-test('a new trigger has the newest edition', () => {
-  expect(bodyOf(newForm('http', undefined, [], now), true).edition).toBe(2027);
+test('a new endpoint states that a 4xx rolls back', () => {
+  expect(bodyOf(newForm('http', undefined, [], now), true).http?.rollbackOn4xx).toBe(true);
 });
 
 test('a new trigger gets a free name, and each field that cannot be sent an error', () => {

@@ -9,7 +9,6 @@ import {
   type ChangeCause,
   type ConsistencyLevel,
   NAME_PATTERN,
-  NEWEST_EDITION,
   parseJsonText,
   type TriggerSettings,
   triggerSettingsOf,
@@ -43,6 +42,8 @@ export interface TriggerForm extends TriggerSettings {
   readonly on?: ChangeCause[] | undefined;
   /** Absent for the failures of all runs. */
   readonly watched?: Subject | undefined;
+  /** The trigger ignores the runs that need attention without having failed. */
+  readonly isOnlyFailed?: boolean | undefined;
   /** JSON text. */
   readonly arguments: string;
   readonly consistency: ConsistencyLevel | 'default';
@@ -89,7 +90,7 @@ export function newForm(
     ...{ origins: '', idempotencyKey: '', timing: 'cron', cron: '0 7 * * 1-5', everySeconds: '60' },
     timezone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
     at: nextHour.toISOString().replace('.000', ''),
-    edition: NEWEST_EDITION,
+    rollbackOn4xx: true,
     prefix: '',
     arguments: '',
     consistency: 'default',
@@ -122,9 +123,11 @@ export function formOf(trigger: TriggerDetail, now: Date): TriggerForm {
     }),
     ...(schedule && scheduleFields(schedule)),
     ...key,
-    ...(trigger.failure && { watched: watchedOf(trigger) }),
+    ...(trigger.failure && {
+      watched: watchedOf(trigger),
+      isOnlyFailed: trigger.failure.status === 'failed',
+    }),
     name,
-    edition: undefined,
     ...triggerSettingsOf(trigger),
     arguments: trigger.arguments === undefined ? '' : JSON.stringify(trigger.arguments),
     consistency,
@@ -212,10 +215,18 @@ export const bodyOf = (form: TriggerForm, enabled: boolean): TriggerBody => ({
   // Not trimmed, since a key may have spaces.
   ...(form.kind === 'key' && { key: { prefix: form.prefix, on: form.on } }),
   ...(form.kind === 'failure' && {
-    failure: { ...(form.watched && { [form.watched.kind]: form.watched.name }) },
+    failure: {
+      ...(form.watched && { [form.watched.kind]: form.watched.name }),
+      ...(form.isOnlyFailed === true && { status: 'failed' as const }),
+    },
   }),
   arguments: unlessBlank(form.arguments) === undefined ? undefined : fixedArgumentsOf(form),
   consistency: form.consistency === 'default' ? undefined : form.consistency,
-  ...triggerSettingsOf(form),
+  // A setting that this kind of trigger does not read would be refused by a deploy.
+  ...triggerSettingsOf({
+    open: form.kind === 'http' && form.target?.kind === 'dag' ? form.open : undefined,
+    publicAddress:
+      form.kind === 'http' || form.kind === 'schedule' ? form.publicAddress : undefined,
+  }),
   enabled,
 });

@@ -5,8 +5,11 @@ import { keepPutsCommands, type Rollbacks, rollbacksOf } from './rollbacks.ts';
 import { useDrawnTriggers } from './use-drawn-triggers.ts';
 
 export function useRollbacks(): Rollbacks {
-  const { rollbackOn4xx, rollbackOn5xx } = rollbacksOf(useDrawnTriggers().drawn);
-  return useMemo(() => ({ rollbackOn4xx, rollbackOn5xx }), [rollbackOn4xx, rollbackOn5xx]);
+  const { rollbackOn4xx, rollbackOn5xx, failsOn4xx } = rollbacksOf(useDrawnTriggers().drawn);
+  return useMemo(
+    () => ({ rollbackOn4xx, rollbackOn5xx, failsOn4xx }),
+    [rollbackOn4xx, rollbackOn5xx, failsOn4xx],
+  );
 }
 
 /** Turns the rollback for this status off. `undefined` if no endpoint has it on. */

@@ -77,7 +77,7 @@ export const versionedDag: Versioned<DagDetail> = {
     putDag(backend, name, old, ifUnchanged(seen)).finally(closeDocument),
   // The restore itself says why it is refused.
   preview: (backend, name, old) =>
-    previewBundle(backend, { stormglass: 1, onConflict: 'replace', dags: [{ ...old, name }] }).then(
+    previewBundle(backend, { stormglass: 2, onConflict: 'replace', dags: [{ ...old, name }] }).then(
       (result) => ({ ok: true, value: { dagWarnings: result.ok ? result.value.dagWarnings : [] } }),
     ),
   caution: 'Its functions keep today’s code: they have versions of their own.',

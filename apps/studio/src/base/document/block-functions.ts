@@ -20,7 +20,3 @@ export const isBlockNode = (node: DagNode): boolean =>
 /** Whether a function is named as a block's. Only its source tells whether it is one. */
 export const hasBlockName = (name: string): boolean =>
   isStartNode({ function: name }) || Object.values(FORM_FUNCTIONS).includes(stemOf(name));
-
-/** Whether it is a stored function whose port `templates` can name any secret, so that no caller may fill it. */
-export const fillsTemplates = (node: DagNode): boolean =>
-  ['httpRequest', 'getKeyByFields', 'putKeyByFields'].includes(stemOf(node.function));

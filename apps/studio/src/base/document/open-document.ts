@@ -3,7 +3,7 @@
  */
 import { type ApiResult, getDag, listDags } from '@stormglass/client';
 import type { DagBody, DagDetail, Problem } from '@stormglass/contract';
-import { type DagName, NEWEST_EDITION, type NodeId, type NodePlace } from '@stormglass/core';
+import { type DagName, type NodeId, type NodePlace } from '@stormglass/core';
 import type { Backend } from '../backend/backend.ts';
 import {
   type DagDocument,
@@ -164,7 +164,6 @@ export async function openDocument(
 const NEW_DOCUMENT: DagDocument = {
   ...EMPTY_DOCUMENT,
   consistency: 'causal',
-  edition: NEWEST_EDITION,
 };
 
 /** Creates a local document, in place of all that this browser has under its name. */

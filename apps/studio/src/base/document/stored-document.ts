@@ -3,6 +3,7 @@
  */
 import { dagBody, triggerBody } from '@stormglass/contract';
 import { type DagName, settingsOf } from '@stormglass/core';
+import { migrateBrowserDraft } from '@stormglass/migrations';
 import type { Command, Gesture } from './command.ts';
 import {
   type DagDocument,
@@ -112,15 +113,15 @@ function parseDocument(value: unknown): DagDocument | undefined {
   return parsed.success ? fromDagBody(parsed.data) : undefined;
 }
 
-/** `undefined` for anything that this version of the studio did not write. */
+/** `undefined` for anything that the studio did not write. */
 export function parseStored(text: string): StoredDocument | undefined {
   let value: unknown;
   try {
-    value = JSON.parse(text);
+    value = migrateBrowserDraft(JSON.parse(text));
   } catch {
     return undefined;
   }
-  if (!isRecord(value) || value['format'] !== 1) return undefined;
+  if (!isRecord(value) || value['format'] !== 2) return undefined;
   const { base: baseBody, triggers, loose, unfilled, gestures, done, saved } = value;
   const base = parseDocument(baseBody);
   if (base === undefined || !Array.isArray(gestures) || !gestures.every(isGesture))
@@ -146,7 +147,7 @@ export function parseStored(text: string): StoredDocument | undefined {
 
 export function printStored({ history, saved }: StoredDocument): string {
   return JSON.stringify({
-    format: 1,
+    format: 2,
     base: toDagBody(history.base),
     triggers: history.base.triggers,
     loose: history.base.loose,

@@ -7,17 +7,9 @@ import {
   hmacData,
   hmacSettings,
   type KeyIndex,
-  settingOf,
   type RunAddress,
 } from '@stormglass/core';
-import {
-  type CloudReply,
-  type CloudRequest,
-  droppedExpiryWarning,
-  expiryText,
-  NOT_THE_SINK,
-  unstatedExpiry,
-} from '@stormglass/runtime';
+import { type CloudReply, type CloudRequest, expiryText, NOT_THE_SINK } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
 import { encode } from '../bridge/encode.ts';
 import { type GivenSecrets, secretsOf } from './given.ts';
@@ -52,8 +44,6 @@ export interface TestCloudOptions extends Partial<Deferred> {
   readonly secrets?: GivenSecrets;
   readonly consistency?: ConsistencyLevel;
   readonly functions?: Readonly<Record<string, Callee>>;
-  /** `null` or 0 for none. */
-  readonly edition?: number | null | undefined;
   readonly signal?: AbortSignal;
   readonly log?: (level: string, text: string) => void;
 }
@@ -65,8 +55,6 @@ interface MemoryCallOptions {
   readonly keys: MemoryKeys;
   readonly given: TestCloudOptions;
   readonly run: MemoryRun;
-  /** For the spelling of options in a refusal. */
-  readonly language?: 'python';
   /** The calls that wait for this one in `cloud.invoke`. */
   readonly depth: number;
   /** The `cloud` of a callee. `part` continues this call's path, as `/price[0]`. */
@@ -90,7 +78,6 @@ export class MemoryCall {
   readonly #counts = new Map<string, number>();
   readonly #mail: EncodedValue[] = [];
   readonly #receivers = new Set<(message: EncodedValue) => void>();
-  #hasDroppedExpiry = false;
 
   constructor(options: MemoryCallOptions) {
     this.#options = options;
@@ -129,7 +116,6 @@ export class MemoryCall {
       case 'count':
         return answerQuery(keys, this.#options.given.indexes, request);
       case 'put':
-        return doneOr((isUpdate ? this.#checkExpiry(request) : undefined) ?? keys.write(request));
       case 'merge':
       case 'delete':
         return doneOr(keys.write(request));
@@ -173,17 +159,6 @@ export class MemoryCall {
       default:
         return request satisfies never;
     }
-  }
-
-  /** Refuses an update that would drop an expiry unasked, or warns of it once. */
-  #checkExpiry({ key, ttlMs, keepTtl }: RequestOf<'put'>): Failure | undefined {
-    const { keys, given, language } = this.#options;
-    if ((keepTtl ?? ttlMs) !== undefined || keys.expiryOf(key) === undefined) return undefined;
-    if (settingOf({ edition: given.edition ?? undefined }, 'unstatedExpiry') === 'fail')
-      return unstatedExpiry(key, language);
-    if (!this.#hasDroppedExpiry) this.log('warn', droppedExpiryWarning(key));
-    this.#hasDroppedExpiry = true;
-    return undefined;
   }
 
   async #invoke({ name, values }: RequestOf<'invoke'>): Promise<CloudReply> {

@@ -88,7 +88,8 @@ export class MemoryKeys {
     return failure;
   }
 
-  #put({ key, value, ttlMs, keepTtl }: Extract<Write, { type: 'put' }>): Failure | undefined {
+  #put(write: Extract<Write, { type: 'put' }>): Failure | undefined {
+    const { key, value, ttlMs, isValidated, keepTtl = isValidated && ttlMs === undefined } = write;
     const kind = this.#held(key)?.kind ?? 'register';
     if (kind !== 'register') return mismatchFailure(key, { held: kind, offered: 'register' });
     const capsule = registerOf({ ...this.#stamp(), context: EMPTY_CLOCK, value });

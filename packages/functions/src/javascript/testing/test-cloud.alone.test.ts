@@ -113,7 +113,7 @@ test('secrets are those that the test gives', async () => {
   await expect(cloud.hmac('PAY', 'a')).rejects.toThrow(/secrets: \{ PAY \}/u);
 });
 
-test('[NOTE8] an update keeps an expiry if told so, and warns once if it drops one unasked', async () => {
+test('[NOTE8] an update keeps an expiry unless it is told to drop it', async () => {
   vi.useFakeTimers({ now: 0 });
   const lines: string[] = [];
   const cloud = testCloud({ log: (_level, text) => lines.push(text) });
@@ -129,10 +129,10 @@ test('[NOTE8] an update keeps an expiry if told so, and warns once if it drops o
     '1970-01-01T00:00:01.000Z',
     '1970-01-01T00:00:05.400Z',
     undefined,
-    undefined,
+    '1970-01-01T00:00:01.000Z',
     undefined,
   ]);
-  expect(lines).toEqual([expect.stringContaining('dropped the expiry of a,')]);
+  expect(lines).toEqual([]);
 });
 
 test('an option that a method lacks is logged once, and the call continues', async () => {

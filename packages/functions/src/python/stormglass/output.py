@@ -19,20 +19,12 @@ _LINES_MAX = 2000
 class _Log:
     wire: Wire | None = None
     lines = 0
-    warnings: frozenset[str] = frozenset()
 
 
 def write_line(level: str, text: str) -> None:
     if _Log.wire is not None and _Log.lines < _LINES_MAX and text.strip():
         _Log.lines += 1
         _Log.wire.send("log", level, text[:_LENGTH_MAX])
-
-
-def warn_once(text: str) -> None:
-    """For what a call may do thousands of times."""
-    if text not in _Log.warnings:
-        _Log.warnings |= {text}
-        write_line("warn", text)
 
 
 class _Bytes(io.RawIOBase):
@@ -93,7 +85,7 @@ OUTPUTS = Output("info", 1), Output("error", 2)
 def begin_log(wire: Wire) -> None:
     _Log.wire = None
     end_log()
-    _Log.wire, _Log.lines, _Log.warnings = wire, 0, frozenset()
+    _Log.wire, _Log.lines = wire, 0
 
 
 def end_log() -> None:

@@ -6,7 +6,6 @@ import binascii
 import re
 from typing import Any, Callable
 
-from .inexact import Inexact
 
 _PLACEHOLDER = rb"secret-((?:[A-Za-z0-9]|-[01]){1,64})--[0-9a-f]{30}"
 # `b64decode` takes a placeholder for base64, and drops its dashes.
@@ -26,8 +25,7 @@ def _secret_in(data: memoryview) -> str | None:
     return found and re.sub("-[01]", lambda escape: "_-"[int(escape[0][1])], found[1].decode())
 
 
-def _check(*materials: Any, may_be_meant: bool = False) -> None:
-    """A plain hash `may_be_meant`, as the name of a cache's key: a placeholder never changes."""
+def _check(*materials: Any) -> None:
     for material in materials:
         if material.__class__ is bytes and len(material) < _BYTES_MIN:
             continue
@@ -42,10 +40,8 @@ def _check(*materials: Any, may_be_meant: bool = False) -> None:
             f"Use cloud.hmac('{name}', data), or let functions read the value: "
             f"stormglass secret set {name} --readable."
         )
-        if Inexact.fails or not may_be_meant:
-            # Verifiers of signatures catch a `ValueError`, and would answer that the signature is wrong.
-            raise RuntimeError(f"{cause}, so this result would be wrong. {remedy}")
-        Inexact.warn(f"{cause}, so this hash is not the hash of its value. {remedy}")
+        # Verifiers of signatures catch a `ValueError`, and would answer that the signature is wrong.
+        raise RuntimeError(f"{cause}, so this result would be wrong. {remedy}")
 
 
 class _Hash:
@@ -55,11 +51,11 @@ class _Hash:
     make: Any = None
 
     def __init__(self, *given: Any, **named: Any) -> None:
-        _check(*given, *named.values(), may_be_meant=True)
+        _check(*given, *named.values())
         self._hash = type(self).make(*given, **named)
 
     def update(self, data: Any, /) -> None:
-        _check(data, may_be_meant=True)
+        _check(data)
         self._hash.update(data)
 
     def digest(self, *length: int, **named: int) -> bytes:
@@ -101,7 +97,7 @@ def _patch_hashlib(hashlib: Any) -> None:
     by_name = hashlib.new
 
     def new(*given: Any, **named: Any) -> _Hash:
-        _check(*given, *named.values(), may_be_meant=True)
+        _check(*given, *named.values())
         return _Hash.around(by_name(*given, **named))
 
     hashlib.new = new

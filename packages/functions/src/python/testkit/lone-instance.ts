@@ -10,9 +10,8 @@ import { dirname, join } from 'node:path';
 import {
   assert,
   type FunctionDefinition,
-  settingOf,
+  DEFAULT_SETTINGS,
   unsignedPlaceholderOf,
-  type WithEdition,
 } from '@stormglass/core';
 import type { CloudReply, CloudRequest, FunctionCall, Outcome } from '@stormglass/runtime';
 import { PythonCall } from '../python-call.ts';
@@ -29,7 +28,7 @@ load["file"] = os.path.join(load["folder"], "f.py")
 instance.adapt_interpreter()
 instance.serve(own, load)`;
 
-export interface Options extends WithEdition {
+export interface Options extends Pick<FunctionDefinition, 'annotations'> {
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
   /** Without a reply, a map of keys answers. `later` is never answered, unless the test calls `reply`. */
@@ -89,8 +88,7 @@ export class LoneInstance implements Disposable {
       usesCloud,
       folder,
       root: folder,
-      annotations: settingOf(options, 'annotations'),
-      inexactValues: settingOf(options, 'inexactValues'),
+      annotations: options.annotations ?? DEFAULT_SETTINGS.annotations,
     };
     new OutgoingFrame().send(socket, JSON.stringify(load));
     readFrames(socket, (fields, ...rest) => {

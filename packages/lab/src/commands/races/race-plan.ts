@@ -12,6 +12,7 @@ import {
 } from '@stormglass/contract/lab';
 import { namesText } from '@stormglass/contract/text/phrases';
 import { type ConsistencyLevel, must } from '@stormglass/core';
+import { migrateExperiment } from '@stormglass/migrations';
 import { programOf } from '../../races/experiment-program.ts';
 import { alone, ownPairings, type Pairing, pairingOf } from '../../races/pairings.ts';
 import { NO_ANOMALY } from '../../races/race-finder.ts';
@@ -146,7 +147,7 @@ function planOfFile(
   { file, experiment: input }: Extract<Question, { kind: 'file' }>,
   overrides: Overrides,
 ): PlanWithoutLevels {
-  const saved = checkedExperiment(input, file);
+  const saved = checkedExperiment(migrateExperiment(input), file);
   const mainTarget = mainTargetOf(folder, saved);
   const savedDags = new Map(
     [...saved.dags, ...(mainTarget.dag === undefined ? [] : [saved.dag])].map((dag) => [
@@ -212,9 +213,9 @@ export function planOf(folder: Folder, question: Question, overrides: Overrides)
 function mainDagOf({ program, main: { target } }: RacePlan): readonly [string, DagBody] {
   const name = targetName(target);
   if (target.dag !== undefined) return [name, must(program.dags.get(name), 'the main DAG')];
-  const { onFailure, edition } = must(program.functions.get(name), 'the main function');
+  const { onFailure } = must(program.functions.get(name), 'the main function');
   const nodes = [{ id: name, function: name }];
-  return [program.dags.has(name) ? `${name}-function` : name, { nodes, onFailure, edition }];
+  return [program.dags.has(name) ? `${name}-function` : name, { nodes, onFailure }];
 }
 
 /** Builds the functions that the plan's program has by now. */

@@ -163,8 +163,6 @@ export interface Call extends CallId {
   updates?: Map<Key, VectorClock>;
   /** For each key, the expiry time of the value that its last update read, in milliseconds since 1970. */
   expiries?: Map<Key, number>;
-  /** The call has already logged the warning that an update dropped an expiry. */
-  hasDroppedExpiry?: true;
   /** Created at the first chunk. */
   stream?: Streaming;
   /** The call has made an unsafe request. */

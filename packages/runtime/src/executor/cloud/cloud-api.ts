@@ -52,7 +52,7 @@ import { CallStream, listensFromStart } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
 import { mustTakeTurn, noteEarlyReads, takeTurn } from './in-turn.ts';
-import { expiryText, keptExpiryMs, onReadForUpdate, checkKeptExpiry } from './kept-expiry.ts';
+import { expiryText, keptExpiryMs, onReadForUpdate } from './kept-expiry.ts';
 import { type KeyLister, LISTED_KEYS_TRACED_MAX } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from '../attempt/local-attempt.ts';
@@ -177,9 +177,7 @@ export class CloudApi {
 
   #afterPuts(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
     const { pipeline } = call;
-    const refusal = checkKeptExpiry(call, request);
-    if (refusal !== undefined) reply(doneOr(refusal));
-    else if (pipeline === undefined) this.#serve(call, request, reply, line);
+    if (pipeline === undefined) this.#serve(call, request, reply, line);
     else if (request.type === 'put' || request.type === 'delete')
       this.#enqueue(call, pipeline, request, reply, line);
     else {

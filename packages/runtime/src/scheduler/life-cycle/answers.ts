@@ -265,7 +265,9 @@ const isVoid = (
   failure: Failure | undefined,
 ): boolean =>
   (invocation.request.isAccepted === true || failure !== undefined) &&
-  invocation.request.on5xx !== undefined &&
+  invocation.request.isOfEndpoint === true &&
+  // A segment after a wait continues the work of earlier ones.
+  invocation.request.isTokenBinding !== true &&
   invocation.externalEffects.hasEffects === undefined &&
   !mayHaveSent(invocation) &&
   (committed === undefined || !hasChanges(committed));

@@ -6,7 +6,8 @@
 import {
   errorResponseOf,
   type Failure,
-  hasChanges,
+  type Key,
+  localName,
   responderAmong,
   responseAmong,
   type Session,
@@ -15,75 +16,75 @@ import type { EventSink } from '../../ports/event-sink.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /**
- * Returns the run's error response, if the request's policy for that status range is `rule`. Plain data
- * results are always sent with status 200, and checkpoints with 202.
+ * Returns the run's error response, if the request rolls back in that status range. Plain data results are
+ * always sent with status 200, and checkpoints with 202.
  */
-function responseUnder(
-  rule: 'roll-back' | 'warn',
-  { request, plan, attempt: { results } }: Invocation,
-) {
-  if (request.on5xx !== rule && request.on4xx !== rule) return undefined;
+function rolledBackResponse({ request, plan, attempt: { results } }: Invocation) {
+  if ((request.on5xx ?? request.on4xx) === undefined) return undefined;
   if (results.checkpoint !== undefined) return undefined;
   const values = results.values();
   const [node, value] =
     responseAmong(values, plan.responders && responderAmong(values, plan.responders)) ?? [];
   const error = value === undefined ? undefined : errorResponseOf(value);
-  if (error === undefined || request[`on${error.range}`] !== rule) return undefined;
-  const { range, what } = error;
-  return { node, range, sentence: `The response has ${what}`, field: `"rollbackOn${range}"` };
+  if (error === undefined || request[`on${error.range}`] === undefined) return undefined;
+  return { node, range: error.range, sentence: `The response has ${error.what}` };
+}
+
+const KEYS_NAMED_MAX = 5;
+
+/** Such as `written "stock:mug" and started, resumed or cancelled a run`. */
+function changesText(keys: readonly Key[], hasStarts: boolean): string {
+  const named = keys.slice(0, KEYS_NAMED_MAX).map((key) => JSON.stringify(localName(key)));
+  const more = keys.length > named.length ? ` and ${keys.length - named.length} more keys` : '';
+  return [
+    ...(keys.length > 0 ? [`written ${named.join(', ')}${more}`] : []),
+    ...(hasStarts ? ['started, resumed or cancelled a run'] : []),
+  ].join(' and ');
 }
 
 /** The failure of a finished attempt that must not commit. */
-export function rollbackOf(invocation: Invocation): Failure | undefined {
-  const found = invocation.request.on5xx === 'roll-back' && responseUnder('roll-back', invocation);
-  if (!found || found.range !== '5xx') return undefined;
-  const detail = `${found.sentence}, and the endpoint has ${found.field}. So the run's writes are dropped.`;
-  return { type: 'rolled-back', node: found.node, detail };
+export function rollbackOf(invocation: Invocation, session: Session): Failure | undefined {
+  const found = rolledBackResponse(invocation);
+  if (found === undefined) return undefined;
+  const { node, range, sentence } = found;
+  if (range === '5xx') {
+    const detail = `${sentence}, and the endpoint has "rollbackOn5xx". So the run's writes are dropped.`;
+    return { type: 'rolled-back', node, detail };
+  }
+  if (invocation.request.failsOn4xx !== true) return undefined;
+  const { commits } = invocation.attempt;
+  const keys = commits.unflushedOf(session);
+  const hasStarts = session.starts?.keys().some((id) => !commits.isStarted(id)) === true;
+  if (keys.length === 0 && !hasStarts) return undefined;
+  const detail =
+    `${sentence}, but the run has ${changesText(keys, hasStarts)}, and none of that is committed. ` +
+    'In the "http" of the trigger, set "rollbackOn4xx": true to drop such changes, or false to ' +
+    'commit them. To keep only some, call cloud.commit() after them.';
+  return { type: 'refused-after-write', node, detail };
 }
 
 /** Whether a finished attempt succeeds without a commit. */
 export const dropsWrites = (invocation: Invocation): boolean =>
-  invocation.request.on4xx === 'roll-back' &&
-  responseUnder('roll-back', invocation)?.range === '4xx';
-
-function warn(
-  events: EventSink,
-  invocation: Invocation,
-  node: string | undefined,
-  text: string,
-): void {
-  const { id, request, attempt, workers } = invocation;
-  events.emit({
-    kind: 'log',
-    ...{ space: request.space, invocation: id, attempt: attempt.number },
-    ...{ node, worker: workers.at(-1) ?? '', level: 'warn', text },
-  });
-}
-
-/** Call when the session is committed. */
-export function warnOfCommit(events: EventSink, invocation: Invocation, session: Session): void {
-  const found =
-    invocation.request.trace && hasChanges(session) && responseUnder('warn', invocation);
-  if (!found) return;
-  const keep = found.range === '4xx' ? ' If they are meant to stay, set it to false.' : '';
-  const text =
-    `${found.sentence}, and the run's writes are committed anyway. To drop them, set ` +
-    `${found.field}: true in the "http" of the trigger.${keep}`;
-  warn(events, invocation, found.node, text);
-}
+  invocation.request.on4xx !== undefined && rolledBackResponse(invocation)?.range === '4xx';
 
 /**
  * Call when a successful run's writes are dropped. Without this warning, nothing would show that its requests
  * were still sent.
  */
 export function warnOfDrop(events: EventSink, invocation: Invocation): void {
-  const { senders, commit } = invocation.externalEffects;
-  const hasNoRecord = invocation.request.trace && senders !== undefined && commit === undefined;
-  const found = hasNoRecord && responseUnder('roll-back', invocation);
+  const { id, request, attempt, workers, externalEffects } = invocation;
+  const { senders, commit } = externalEffects;
+  const isAsked = request.trace && request.failsOn4xx !== true;
+  const hasNoRecord = isAsked && senders !== undefined && commit === undefined;
+  const found = hasNoRecord && rolledBackResponse(invocation);
   if (!found) return;
   const text =
-    `${found.sentence}, so ${found.field} drops the run's writes. But the run already sent ` +
+    `${found.sentence}, so "rollbackOn4xx" drops the run's writes. But the run already sent ` +
     'an unsafe request, which cannot be undone. Return the error before sending the request, ' +
     'or keep the record of it with cloud.commit().';
-  warn(events, invocation, found.node, text);
+  events.emit({
+    kind: 'log',
+    ...{ space: request.space, invocation: id, attempt: attempt.number },
+    ...{ node: found.node, worker: workers.at(-1) ?? '', level: 'warn', text },
+  });
 }

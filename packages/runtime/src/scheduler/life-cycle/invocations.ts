@@ -98,7 +98,7 @@ import type { Fleet } from '../workers/fleet.ts';
 import { type AdmissionOptions, entryOf, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
-import { warnOfCommit, warnOfDrop } from './error-responses.ts';
+import { warnOfDrop } from './error-responses.ts';
 import { unreadPageWarnings } from './run-warnings.ts';
 import { type Gate, isExternalEffect } from './gate.ts';
 import { type Judgement, judgeTimeout, type Occasion } from './judge-timeout.ts';
@@ -975,7 +975,6 @@ export class Invocations {
     answer?: InvocationAnswer,
   ): void {
     const { number: attempt, state } = invocation.attempt;
-    warnOfCommit(this.#ports.events, invocation, session);
     this.#placer.shares.onOutcome(invocation, undefined);
     this.#parts.dispatcher.releaseShares(invocation);
     const isUncertain = invocation.externalEffects.commit !== undefined;

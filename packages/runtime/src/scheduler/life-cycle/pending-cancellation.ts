@@ -1,15 +1,9 @@
 /**
  * Decides the outcome of a run that fails while a shield is deferring its cancellation.
  */
-import { settingOf, type WithEdition, withPendingCancellation } from '@stormglass/core';
+import { withPendingCancellation } from '@stormglass/core';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { type Invocation, isSentAgain } from '../state/invocation.ts';
-
-const settingsOfTarget = ({ request: { target }, plan }: Invocation): WithEdition =>
-  ('dag' in target ? plan.dag : plan.definitions.get(target.function)) ?? {};
-
-export const cancelsAtFailure = (invocation: Invocation): boolean =>
-  settingOf(settingsOfTarget(invocation), 'pendingCancellation') === 'cancel';
 
 /**
  * Applies a deferred cancellation to a failure. An accepted run that will be resent has not ended yet, so
@@ -22,6 +16,6 @@ export function afterShield(invocation: Invocation, answer: InvocationAnswer): I
   const mayHaveCommitted = failure.type === 'unavailable';
   return {
     ...answer,
-    failure: withPendingCancellation(failure, settingsOfTarget(invocation), mayHaveCommitted),
+    failure: withPendingCancellation(failure, mayHaveCommitted),
   };
 }

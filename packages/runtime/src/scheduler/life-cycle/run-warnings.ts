@@ -12,7 +12,6 @@ import {
 } from '@stormglass/core';
 import { unfinishedPrefixesOf } from '../../protocol/values/page-receipts.ts';
 import type { Invocation } from '../state/invocation.ts';
-import { cancelsAtFailure } from './pending-cancellation.ts';
 
 export type Warning = Extract<EmittedEvent, { kind: 'log' }>;
 
@@ -77,8 +76,6 @@ export const shieldWarning = (invocation: Invocation, node: string): Warning =>
     invocation,
     node,
     `The cancellation is delayed, because ${node} has a shield and has already started. It ` +
-      'takes effect at the next ' +
-      (cancelsAtFailure(invocation)
-        ? 'checkpoint, or when the run fails. If the run succeeds first, it stays succeeded.'
-        : 'checkpoint. If the run ends before that, it keeps its outcome.'),
+      'takes effect at the next checkpoint, or when the run fails. If the run succeeds first, ' +
+      'it stays succeeded.',
   );

@@ -56,7 +56,7 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
   }
   const unfit = verdictOfUpdates(invocation, session);
   if (unfit !== undefined) return unfit;
-  const failure = results.unhandled ?? rollbackOf(invocation);
+  const failure = results.unhandled ?? rollbackOf(invocation, session);
   if (failure !== undefined) return { type: 'fail-if-valid', failure };
   const [key] = mismatches;
   if (key !== undefined) {

@@ -23,7 +23,7 @@ import {
   parametersOfPorts,
   planDag,
   type Result,
-  settingOf,
+  DEFAULT_SETTINGS,
   sinksOf,
   type SpaceId,
   succeed,
@@ -201,10 +201,9 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
       'dag' in target &&
       space === undefined &&
       definitions.values().some(({ objective }) => objective !== undefined),
-    onMismatch: settingOf(
-      ('dag' in target ? dag : definitions.get(target.function)) ?? {},
-      'onMismatch',
-    ),
+    onMismatch:
+      ('dag' in target ? dag : definitions.get(target.function))?.onMismatch ??
+      DEFAULT_SETTINGS.onMismatch,
     timeoutMs: dag.timeoutMs ?? timeNeeded(dag, planned.value),
     sinks,
     responders: respondersOf(dag, registry),

@@ -156,6 +156,17 @@ export class CommitLog {
     });
   }
 
+  /** The keys whose latest write no flush is known to have made durable. */
+  unflushedOf({ writes }: Session): Key[] {
+    const durable = new Map(this.durableWrites());
+    return [...writes].flatMap(([key, capsule]) => {
+      const flushed = durable.get(key);
+      return flushed?.kind === capsule.kind && joinCapsules(flushed, capsule) === flushed
+        ? []
+        : key;
+    });
+  }
+
   /**
    * The writes that flushes have made durable. `undefined` if a flush is pending or there are too many
    * writes.

@@ -74,9 +74,7 @@ async function takeFunction(
 ): Promise<string | undefined> {
   const { functions, drafts } = functionStoreOf(backend).getState();
   if (drafts.get(name)?.source === body.source) return undefined;
-  // A copy behaves as its original does.
-  if (functions?.has(name) !== true)
-    return createFunction(backend, name, { edition: undefined, ...body });
+  if (functions?.has(name) !== true) return createFunction(backend, name, body);
   const current = await loadSource(backend, name);
   if (!current.ok) return current.problem.detail;
   const code = { source: body.source, language: body.language ?? 'javascript' };

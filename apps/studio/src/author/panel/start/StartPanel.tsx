@@ -14,7 +14,7 @@ import { useDrawing } from '../../drawing/use-drawing.ts';
 import { changeExamples } from '../../example/examples.ts';
 import { fittedTo, requestIn, type Route } from '../../example/request-example.ts';
 import { addTrigger, removeFields } from '../../canvas/add-trigger.ts';
-import { ClosedPorts, EditionRow } from '../../triggers/EditionRows.tsx';
+import { ClosedPorts } from '../../triggers/ClosedPorts.tsx';
 import { Gives } from '../../triggers/Gives.tsx';
 import { KeyChips } from '../../triggers/KeyChips.tsx';
 import { sourceOf } from '../../triggers/open-ports.ts';
@@ -262,7 +262,6 @@ function TriggerBody({ drawn, tabs, onRenamed }: TriggerBodyProps) {
             {isEndpoint && <CallerFields {...fields} />}
             <RunFields {...fields} />
             <ClosedPorts {...fields} ports={ports} />
-            <EditionRow {...fields} ports={ports} />
           </div>
           <Check isOn={trigger.enabled} onChange={fields.setEnabled}>
             Enabled

@@ -34,7 +34,7 @@ test.each([
   ['is nested too deeply', '['.repeat(1e5)],
   ['does not parse as JSON', '{"stormglass": 1,'],
   ['holds no experiment', '[]'],
-  ['has format 2', '{"stormglass": 2}'],
+  ['has format 3', '{"stormglass": 3}'],
   ['has an error in dag: it is missing', '{"stormglass": 1}'],
 ])('refuses a link that %s', async (reason, text) => {
   expect(await decodeLink(await linkOf(text))).toEqual(refusal(`This link ${reason}`));

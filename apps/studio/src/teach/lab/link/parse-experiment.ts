@@ -1,6 +1,7 @@
 /** Validates the JSON text of a link or file as an experiment. */
 import { experiment, type Experiment, whyUnplayable } from '@stormglass/contract/lab';
 import { parseJsonText } from '@stormglass/core';
+import { migrateExperiment } from '@stormglass/migrations';
 
 /** A failure's `reason` is a whole message for the user. */
 export type Opened =
@@ -23,9 +24,9 @@ export function parseExperiment(text: string, subject: string): Opened {
   const json = read.value;
   if (typeof json !== 'object' || json === null || !('stormglass' in json))
     return refuse(`${subject} holds no experiment: the field "stormglass" is missing.`);
-  if (typeof json.stormglass === 'number' && json.stormglass > 1)
+  if (typeof json.stormglass === 'number' && json.stormglass > 2)
     return refuse(`${subject} has format ${json.stormglass}. It needs a newer Stormglass.`);
-  const parsed = experiment.safeParse(json, {
+  const parsed = experiment.safeParse(migrateExperiment(json), {
     error: ({ input }) => (input === undefined ? 'it is missing' : undefined),
   });
   if (parsed.success) {

@@ -47,7 +47,6 @@ export async function loadProgram(
   const graph = dag ?? {
     nodes: [{ id: name, function: name }],
     onFailure: functions[0]?.onFailure,
-    edition: functions[0]?.edition,
   };
   const loaders = {
     function: async (wanted: string) => {

@@ -1,38 +1,9 @@
-// A folder's edition: what it gives to the definitions, what it refuses, and what an export writes of it.
+// The declarations of a folder that a deploy refuses, and the lock files that it follows.
 import { expect, test } from 'vitest';
 import { bundleIn, type Files, folderWith, PY, sentFrom } from '../testkit/folders.ts';
-import { FolderReader } from './folder-reader.mjs';
-import { planFolder } from './plan-folder.mjs';
 import { allows } from './versions.mjs';
-import { writeFolder } from './write-folder.mjs';
 
 const JS = 'export default () => 1';
-const EDITION = { 'stormglass.json': '{"edition": 2027}' };
-const editionsIn = (folder: string) => {
-  const { functions, dags, triggers } = JSON.parse(bundleIn(folder).text);
-  return [...functions, ...dags, ...triggers].map(({ edition }) => edition ?? undefined);
-};
-
-test('each definition gets the edition unless it opts out, and an export keeps that', () => {
-  const folder = folderWith({
-    'stormglass.json': '{"edition": 2027, "functions": {"b": {"edition": null}}}',
-    'functions/a.js': JS,
-    'functions/b.js': JS,
-    'dags/d.json': '{"nodes": [], "edition": null}',
-    'triggers/t.json': '{"function": "a"}',
-  });
-  const mixed = [2027, undefined, undefined, 2027];
-  expect(editionsIn(folder)).toEqual(mixed);
-  const bundle = JSON.parse(bundleIn(folder).text.replace(', "edition": null', ''));
-  for (const files of [{}, EDITION]) {
-    const exported = folderWith(files);
-    writeFolder(exported, planFolder(new FolderReader(exported), bundle));
-    expect(editionsIn(exported)).toEqual(mixed);
-  }
-  expect(() =>
-    bundleIn(folderWith({ 'functions/a.js': JS, 'stormglass.json': '{"edition": "2027"}' })),
-  ).toThrow('knows the edition 2027. Write it as a number, without quotes.');
-});
 
 const project = (more: string, dependency = 'tea') =>
   `[project]\nname = "shop"\n${more}\ndependencies = ["${dependency}"]`;
@@ -78,12 +49,9 @@ test.each<[string, string, Files]>([
   ],
   ['unusable-packages', 'dynamic', { 'pyproject.toml': '[project]\ndynamic = ["dependencies"]' }],
   ['unusable-packages', 'pdm.lock is not read', { 'pyproject.toml': project(''), 'pdm.lock': '' }],
-])('%s is a warning, and in the edition a refusal: %s', (id, text, files) => {
-  const old = bundleIn(folderWith({ 'functions/a.py': PY, ...files }));
-  old.checkDeclarations({ withPackages: true });
-  expect([...old.remarks, ...old.passedOver.map(({ reason }) => reason)].join()).toContain(text);
+])('%s is refused: %s', (id, text, files) => {
   const check = () =>
-    bundleIn(folderWith({ 'functions/a.py': PY, ...files, ...EDITION })).checkDeclarations({
+    bundleIn(folderWith({ 'functions/a.py': PY, ...files })).checkDeclarations({
       withPackages: true,
     });
   expect(check).toThrow(text);
@@ -97,22 +65,21 @@ test('files that may be meant for something else stop no deploy', () => {
     'index/page.json': '{}',
     'functions/lost/helper.js': JS,
   };
-  const bundle = bundleIn(folderWith({ 'functions/a.js': JS, ...files, ...EDITION }));
+  const bundle = bundleIn(folderWith({ 'functions/a.js': JS, ...files }));
   bundle.checkDeclarations({ withPackages: true });
   expect(bundle.passedOver.map(({ file }) => file)).toEqual(['functions/lost/helper.js', '.env']);
 });
 
-test('in the edition a lock is sent as it is, also with an override, and markers and alternatives are read', () => {
+test('a lock is sent as it is, also with an override, and markers and alternatives are read', () => {
   const sent = (files: Files) => sentFrom(folderWith({ 'functions/a.py': PY, ...files }))['a'];
   const overridden = {
     'pyproject.toml': `${project('', 'tea>=2')}\n[tool.uv]\noverride-dependencies = ["tea==1.0"]`,
     'uv.lock': uvLock(),
   };
-  expect(sent({ ...overridden, ...EDITION })).toMatchObject({
+  expect(sent(overridden)).toMatchObject({
     packages: { tea: '==1.0' },
     locked: true,
   });
-  expect(sent(overridden)).not.toHaveProperty('locked');
   expect(sent({ 'requirements.txt': 'tea; python_full_version >= "3.9.0rc1"' }).packages).toEqual({
     tea: '*',
   });
@@ -145,12 +112,4 @@ test('versions are ordered as pip orders them', () => {
     allows('==1.*', '1.7'),
     allows('==1.0', '1.0+cpu'),
   ]).toEqual([false, false, true, true]);
-});
-
-test('a byte order mark that version 1.0.0 took off is warned of', () => {
-  const files = {
-    'functions/a.py': 'def main():\n    return open("prices.csv").read()\n',
-    'functions/prices.csv': '\uFEFFsku\n',
-  };
-  expect(bundleIn(folderWith(files)).remarks).toEqual([expect.stringContaining('utf-8-sig')]);
 });

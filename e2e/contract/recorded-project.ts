@@ -7,14 +7,13 @@ import { expect } from '@playwright/test';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { findRuns, read } from './history-requests.ts';
 
-export async function keepsItsEdition(api: ApiDriver): Promise<void> {
+export async function keepsItsProject(api: ApiDriver): Promise<void> {
   expect(await read(api, 'functions/plain')).toMatchObject({
-    edition: 2027,
     annotations: 'ignore',
   });
-  expect(await read(api, 'dags/quote')).toMatchObject({ edition: 2027 });
+  expect(await read(api, 'dags/quote')).toMatchObject({ onMismatch: 'stop' });
   expect(await read(api, 'triggers/quote')).toMatchObject({
-    edition: 2027,
+    http: { rollbackOn4xx: true, rollbackOn5xx: true },
     open: ['price.page'],
     closed: ['price.cents'],
   });

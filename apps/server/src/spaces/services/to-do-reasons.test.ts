@@ -1,12 +1,10 @@
-// Pins the programs of edition 2027 that enter To do, and those that start a failure trigger. The edition is
-// released, so a row must never change, and a new reason needs a setting or a new edition.
+// The programs that enter To do, and those that start a failure trigger.
 import { ManualClock } from '@stormglass/control/testkit';
 import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
 
-const edition = 2027;
 const THROW = "throw new Error('Sold out.')";
 const WRITE = "await cloud.put('order', 1)";
 const REFUSE = 'return { statusCode: 409 }';
@@ -116,15 +114,18 @@ test.each(Object.entries(PROGRAMS))('a run that %s', async (_, program) => {
     undoRequests: '(requests) => 1',
     page: "(failure, cloud) => cloud.put('paged', [failure.error.type, failure.status])",
   }))
-    await put(`/functions/${name}`, { source: `export default ${source}`, edition });
+    await put(`/functions/${name}`, { source: `export default ${source}` });
   const { nodes = [], edges = [] } = next === undefined ? {} : SHAPES[next];
   await put('/dags/order', {
-    ...{ nodes: [{ id: 'first', function: 'first' }, ...nodes], edges, edition },
+    ...{ nodes: [{ id: 'first', function: 'first' }, ...nodes], edges },
     onFailure: onFailure && { function: onFailure },
   });
-  await put('/triggers/page', { function: 'page', failure: {}, edition });
+  await put('/triggers/page', { function: 'page', failure: {} });
   for (let item = 0; item < items; item += 1) await put(`/keys/item:${item}`, { value: item });
-  await call(`${await trigger('order', {}, { dag: 'order', edition })}/order`, postJson({}));
+  await call(
+    `${await trigger('order', { rollbackOn4xx: true }, { dag: 'order' })}/order`,
+    postJson({}),
+  );
   await app.settled();
   await app.advance(5_000);
 

@@ -1,4 +1,4 @@
-/** Editions from the command line: `new`, `init`, adding one to a folder, locks, and the public address. */
+/** Projects from the command line: `new`, `init`, changed settings, locks, and the public address. */
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempDisposableSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ const { python, withoutPython } = pythonForTests();
 const PUBLIC = 'https://hooks.example';
 
 async function startSite() {
-  const root = mkdtempDisposableSync(join(tmpdir(), 'stormglass-editions-'));
+  const root = mkdtempDisposableSync(join(tmpdir(), 'stormglass-projects-'));
   const [wheels, port] = [join(root.path, 'wheels'), await reservePort()];
   mkdirSync(wheels);
   const endpoints = { ENDPOINTS_PORT: String(port), ENDPOINTS_URL: `${PUBLIC}/shop` };
@@ -53,19 +53,20 @@ const KIT_TEST = `import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { testCloud, testFolder } from 'stormglass/testing';
 import touch from '../functions/touch.js';
-test('the kit has the edition', async () => {
-  await assert.rejects(touch(testCloud()), /keepTtl/);
-  assert.equal(await touch(testCloud({ edition: null, log() {} })), 1);
-  assert.match((await (await testFolder('.')).run('touch')).error.detail, /keepTtl/);
+test('an update keeps the expiry', async () => {
+  assert.equal(await touch(testCloud()), true);
+  assert.equal((await (await testFolder('.')).run('touch')).result, true);
 });`;
 
-test('a project of new has the edition, on the server and in the test kit', async ({ site }) => {
+test('a project of new has the safe defaults, on the server and in the test kit', async ({
+  site,
+}) => {
   const { run, get } = site;
   const folder = site.folder('billing');
   expect(await run('new', folder)).toMatchObject({ code: 0 });
   expect(await run('new', folder)).toMatchObject({ code: 2 });
   writeFiles(folder, {
-    'functions/touch.js': `export default async (cloud) => { await cloud.put('a', 0, { ttlMs: 60000 }); return cloud.update('a', () => 1) }`,
+    'functions/touch.js': `export default async (cloud) => { await cloud.put('a', 0, { ttlMs: 60000 }); await cloud.update('a', () => 1); return Boolean(await cloud.expiresAt('a')) }`,
     'functions/link.js': `export default { fetch: (request) => new Response(request.url + ' ' + request.headers.get('x-forwarded-prefix')) }`,
     'functions/site.js': `export default async (request, context) => { console.log(context.site.url, await request.text()); return new Response('') }; export const config = { path: '/site' }`,
     'triggers/link.json': {
@@ -73,18 +74,18 @@ test('a project of new has the edition, on the server and in the test kit', asyn
       http: { method: 'GET', path: '/link', auth: 'none' },
     },
     'triggers/site.json': { function: 'site', schedule: { at: '2020-01-01T00:00:00Z' } },
-    'test/edition.test.mjs': KIT_TEST,
+    'test/expiry.test.mjs': KIT_TEST,
   });
   await site.runIn(folder, COMMAND[0], '--test');
   expect(await run('deploy', folder)).toMatchObject({ code: 0 });
-  expect((await run('invoke', 'touch')).stderr).toContain('keepTtl');
+  expect((await run('invoke', 'touch')).stdout).toContain('true');
   expect(await get('/link?a=1')).toBe(`${PUBLIC}/link?a=1 /shop`);
   await expect
     .poll(async () => (await run('logs', 'site')).stdout)
     .toContain(`site: ${PUBLIC} {"next_run":null}`);
 });
 
-test('a script that runs init again deploys again, and a dry run says what the edition would change', async ({
+test('a script that runs init again deploys again, and a dry run says which settings would change', async ({
   site,
 }) => {
   const { run, get } = site;
@@ -108,10 +109,13 @@ test('a script that runs init again deploys again, and a dry run says what the e
     /another folder of the same project has deployed: .*functions\/order.*functions\/only-first/u,
   );
   expect((await run('deploy', folder, '--prune')).stderr).not.toContain('another folder');
-  writeFiles(folder, { 'stormglass.json': { project: 'app', exclusive: true, edition: 2027 } });
-  const { stdout, stderr } = await run('deploy', folder, '--dry-run');
+  const trigger = files(900)['triggers/order.json'];
+  writeFiles(folder, { 'triggers/order.json': { ...trigger, open: '*' } });
+  await run('deploy', folder);
+  writeFiles(folder, files(900));
+  const { stdout } = await run('deploy', folder, '--dry-run');
   expect(stdout).toMatch(/triggers\/order +closed: price\.cents/u);
-  expect(stderr).toMatch(/^triggers\/order: changed by the edition: .*400 to 499/mu);
+  expect(stdout).toContain('triggers/order: open "*" → []');
   expect(await get('/order?cents=1')).toBe('["1",900]');
   await run('deploy', folder);
   expect(await get('/order?cents=1')).toBe('[900,900]');
@@ -148,38 +152,36 @@ test('a dry run counts the waiting runs, also with --move', async ({ site }) => 
 const locked = (name: string, version: string, more = '') =>
   `[[package]]\nname = "${name}"\nversion = "${version}"\nsource = { registry = "https://index.test" }\n${more}\n`;
 
-for (const edition of [2027, undefined])
-  test(`a lock is installed as it is, in the edition ${edition}`, async ({ site }) => {
-    test.skip(...withoutPython);
-    const [name, folder] = [`locked${edition}`, site.folder(`locked${edition}`)];
-    buildWheels(python, site.wheels, [
-      ['tea', '1.0', 'milk<2'],
-      ['milk', '1.0'],
-      ['milk', '2.0'],
-    ]);
-    const deploy = async (tea: string, ofLock: string, version: number) => {
-      writeFiles(folder, {
-        'stormglass.json': { edition },
-        [`functions/${name}.py`]: `import milk\ndef main():\n    return [milk.VERSION, ${version}]\n`,
-        'pyproject.toml': `[project]\ndependencies = ["tea==${tea}"]\n[tool.uv]\noverride-dependencies = ["milk==2.0"]`,
-        'uv.lock':
-          locked('tea', ofLock, 'dependencies = [{ name = "milk" }]') + locked('milk', '2.0'),
-      });
-      return [
-        (await site.run('deploy', folder)).code,
-        (await site.run('invoke', name)).stdout.trim(),
-      ];
-    };
-    expect(await deploy('1.0', '1.0', 1)).toEqual([0, '["2.0",1]']);
-    const outcome = edition === undefined ? [0, '["2.0",2]'] : [1, '["2.0",1]'];
-    expect(await deploy('1.1', '1.0', 2)).toEqual(outcome);
-    expect(await deploy('1.1', '1.1', 2)).toEqual(outcome);
-    // A machine that has lost its wheels, or never had them, installs the same.
-    await site.server.stop();
-    rmSync(join(site.server.dataDir, 'packages'), { recursive: true });
-    await site.server.start();
-    expect((await site.run('invoke', name)).stdout.trim()).toBe(outcome[1]);
-  });
+test('a lock is installed as it is', async ({ site }) => {
+  test.skip(...withoutPython);
+  const [name, folder] = ['locked', site.folder('locked')];
+  buildWheels(python, site.wheels, [
+    ['tea', '1.0', 'milk<2'],
+    ['milk', '1.0'],
+    ['milk', '2.0'],
+  ]);
+  const deploy = async (tea: string, ofLock: string, version: number) => {
+    writeFiles(folder, {
+      [`functions/${name}.py`]: `import milk\ndef main():\n    return [milk.VERSION, ${version}]\n`,
+      'pyproject.toml': `[project]\ndependencies = ["tea==${tea}"]\n[tool.uv]\noverride-dependencies = ["milk==2.0"]`,
+      'uv.lock':
+        locked('tea', ofLock, 'dependencies = [{ name = "milk" }]') + locked('milk', '2.0'),
+    });
+    return [
+      (await site.run('deploy', folder)).code,
+      (await site.run('invoke', name)).stdout.trim(),
+    ];
+  };
+  expect(await deploy('1.0', '1.0', 1)).toEqual([0, '["2.0",1]']);
+  const outcome = [1, '["2.0",1]'];
+  expect(await deploy('1.1', '1.0', 2)).toEqual(outcome);
+  expect(await deploy('1.1', '1.1', 2)).toEqual(outcome);
+  // A machine that has lost its wheels, or never had them, installs the same.
+  await site.server.stop();
+  rmSync(join(site.server.dataDir, 'packages'), { recursive: true });
+  await site.server.start();
+  expect((await site.run('invoke', name)).stdout.trim()).toBe(outcome[1]);
+});
 
 const PYTHON_TEST = `import unittest
 from decimal import Decimal
@@ -193,14 +195,13 @@ class Order(TypedDict):
 def total(order: Order):
     return order["cents"]
 
-class Edition(unittest.TestCase):
+class Defaults(unittest.TestCase):
     def test_kit(self):
         with memory_cloud() as cloud:
             cloud.put("a", 0, ttl_ms=60000)
-            self.assertRaisesRegex(Exception, "keep", cloud.update, "a", lambda a: 1)
+            cloud.update("a", lambda a: 1)
+            self.assertIsNotNone(cloud.expires_at("a"))
             self.assertRaises(TypeError, cloud.put, "b", Decimal(1) / 3)
-        with memory_cloud(edition=0) as cloud, self.assertWarns(UserWarning):
-            cloud.put("b", Decimal(1) / 3)
 
     def test_a_class_that_only_annotates_needs_no_pickle(self):
         client = Client()
@@ -208,7 +209,7 @@ class Edition(unittest.TestCase):
         self.assertIn("def total(order: Order)", client.request("GET", "functions/total")["source"])
 `;
 
-test("Python's rows hold for each function of a run, and in its test kit", async ({ site }) => {
+test("Python's settings hold for each function of a run, and in its test kit", async ({ site }) => {
   test.skip(...withoutPython);
   const folder = site.folder('snake');
   await site.run('new', '--python', folder);
@@ -219,20 +220,19 @@ test("Python's rows hold for each function of a run, and in its test kit", async
     ...Object.fromEntries(names.map((name) => [`functions/${name}.py`, source])),
     'functions/mixed.js': `export default (values, cloud) => Promise.all(${JSON.stringify(names)}.map((name) => cloud.invoke(name, values).catch(() => 'raised')))`,
     'stormglass.json': {
-      edition: 2027,
-      functions: { loose: { edition: null }, plain: { annotations: 'ignore' } },
+      functions: { loose: { annotations: 'endpoints' }, plain: { annotations: 'ignore' } },
     },
     'triggers/plain.json': {
       function: 'plain',
       http: { method: 'GET', path: '/plain', auth: 'none' },
     },
-    'tests/test_edition.py': PYTHON_TEST,
+    'tests/test_defaults.py': PYTHON_TEST,
   });
   await site.runIn(folder, python, '-m', 'unittest');
   expect(await site.run('deploy', folder, '--take-over')).toMatchObject({ code: 0 });
   const mixed = async (values: object) =>
     JSON.parse((await site.run('invoke', 'mixed', JSON.stringify({ values }))).stdout);
   expect(await mixed({ n: '07' })).toEqual([7, '07', '07']);
-  expect(await mixed({ thirds: true })).toEqual(['raised', 1 / 3, 'raised']);
+  expect(await mixed({ thirds: true })).toEqual(['raised', 'raised', 'raised']);
   expect(await site.get('/plain?n=07')).toBe('07');
 });

@@ -1,0 +1,17 @@
+/**
+ * What becomes of a run's writes if its result is an endpoint's error response, for messages and stored
+ * records. Without a rule, the run commits.
+ */
+import { migrateResponseRule } from '@stormglass/migrations';
+import * as z from 'zod';
+
+const rule = z.preprocess(migrateResponseRule, z.literal('roll-back').optional()).optional();
+
+export const responseRules = {
+  /** With a status of 500 or above, the run fails. */
+  on5xx: rule,
+  /** With a status of 400 to 499, the run succeeds without a commit. */
+  on4xx: rule,
+  /** Beside `on4xx`: the trigger has not asked for the rollback, so a run that would lose writes fails. */
+  failsOn4xx: z.literal(true).optional(),
+};
