@@ -151,7 +151,7 @@ test('without eachKey a retry over moved items fails before it sends, and can be
   await put('dags/d', { ...billing({ eachKey: 'id' }), onMismatch: 'send' });
   expect((await retry(failed, [ANN, BEN, CY])).error.detail).toContain('now has "eachKey"');
   expect(sent()).toHaveLength(3);
-  await put('dags/d', billing());
+  await put('dags/d', { ...billing(), onMismatch: 'send' });
   const last = await retry(failed, [ANN, { ...BEN, due: 5 }, CY, ABE]);
   expect(await warningsOf(last.invocation)).toEqual([
     expect.stringContaining('have changed since their idempotency keys were sent: 1.'),
