@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
+import { BUNDLE_FORMAT } from '../folder/folder-layout.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
 import { remark } from '../base/output.mjs';
 import { planFolder } from '../folder/plan-folder.mjs';
@@ -84,6 +85,13 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
   if (path === '-') throw wrongUsage('PATH is a folder, or a file that ends in .json.');
   /** @type {Bundle} */
   const bundle = await server.get(options.data ? '/bundle?data=true' : '/bundle');
+  // Such a bundle may lack functions, and would deploy with other settings than the server has.
+  if (bundle.stormglass !== BUNDLE_FORMAT)
+    throw refused({
+      type: 'unavailable',
+      detail:
+        'The server has another release than this command. Export with the command of its release.',
+    });
   if (isBundle) {
     const { folder, blobs } = blobsBeside(path, bundle.functions);
     const reader = new FolderReader(folder);

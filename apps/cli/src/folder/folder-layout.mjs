@@ -2,6 +2,7 @@
 // at the folder.
 import { posix } from 'node:path';
 
+export const BUNDLE_FORMAT = 2;
 export const SETTINGS_FILE = 'stormglass.json';
 export const MANIFEST_FILE = 'package.json';
 export const REQUIREMENTS_FILE = 'requirements.txt';

@@ -37,6 +37,7 @@ import { holds } from './write-folder.mjs';
  * @property {Record<string, Blob>} [blobs]
  * @property {object} [project]
  * @typedef {object} Bundle
+ * @property {number} [stormglass] its format
  * @property {BundledFunction[]} functions
  * @property {{ name: string }[]} dags
  * @property {{ name: string }[]} triggers

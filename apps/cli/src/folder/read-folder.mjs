@@ -1,7 +1,14 @@
 // Makes a bundle of a folder, and finds the file and line that a refusal of that bundle means.
 import { join, posix } from 'node:path';
 import { CommandFailure, unreadable } from '../base/command-failure.mjs';
-import { functionAt, isIndexFile, languageOf, LISTS, SETTINGS_FILE } from './folder-layout.mjs';
+import {
+  BUNDLE_FORMAT,
+  functionAt,
+  isIndexFile,
+  languageOf,
+  LISTS,
+  SETTINGS_FILE,
+} from './folder-layout.mjs';
 import { FunctionImports, resolversOf, tableOf } from './imports.mjs';
 import { refuseIneffective } from './ineffective.mjs';
 import { whyNoIntegrity } from './lock-files.mjs';
@@ -275,7 +282,7 @@ export class FolderBundle {
       ([list, items]) => `"${list}":[${items.join(',')}]`,
     );
     const forServer = passedOnOf(this.#reader.object(SETTINGS_FILE));
-    return withFields(`{"stormglass":2,${lists.join(',')}}`, forServer);
+    return withFields(`{"stormglass":${BUNDLE_FORMAT},${lists.join(',')}}`, forServer);
   }
 
   /**
@@ -352,7 +359,7 @@ export class FolderBundle {
     for (const path of reader.list(list)) {
       if (!path.endsWith('.json') || reader.kindOf(path) !== 'file') continue;
       if (list === 'indexes' && !isIndexFile(reader, path)) continue;
-      // Parsing names the place of a syntax error. The text itself is sent, so that numbers keep their digits.
+      // Parsing locates a syntax error. The text itself is sent, so that numbers keep their digits.
       reader.object(path);
       const name = posix.basename(path, '.json');
       this.#bodies.set(path, withFields(reader.text(path), { name }));
