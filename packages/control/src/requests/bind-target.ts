@@ -2,16 +2,13 @@
  * Binds a request's arguments and options to its function or DAG.
  */
 import {
+  checkBlockForm,
   type ConsistencyLevel,
   fail,
-  type Failure,
   invocationLevel,
-  isBlockPort,
   type MismatchRule,
-  type NodeId,
   planDag,
   plannedFunction,
-  type PlannedNode,
   type Result,
   succeed,
 } from '@stormglass/core';
@@ -50,26 +47,6 @@ function rawArguments(body: unknown): unknown {
   return typeof body === 'object' && body !== null && 'arguments' in body
     ? body.arguments
     : undefined;
-}
-
-/** The ports of a block's form. Its other ports take data, which cannot name a secret. */
-const FORM_PORTS = ['form', 'templates'];
-
-/** Refuses an argument for a block's form, with which a caller could use any key and any secret. */
-function checkBlockPorts(
-  args: ArgumentMap,
-  planOf: () => Result<ReadonlyMap<NodeId, PlannedNode>>,
-): Failure | undefined {
-  for (const [node, values] of args) {
-    for (const parameter of FORM_PORTS) {
-      const plan = values.has(parameter) ? planOf() : undefined;
-      const planned = plan?.ok === true ? plan.value.get(node) : undefined;
-      if (planned === undefined || !isBlockPort(planned, parameter)) continue;
-      const detail = `${node} is a block, and only a DAG can set its ${parameter}. Leave the argument out.`;
-      return { type: 'parameter-bound-twice', detail, node, parameter };
-    }
-  }
-  return undefined;
 }
 
 const requestOf = (
@@ -117,8 +94,13 @@ const bindDag: Bind = (catalog, name, rawBody, options, brought, given) => {
   const input = given === undefined ? rawArguments(rawBody) : given.arguments;
   const bound = bindDagArguments(dag, input, find.function, find.dag, given?.given);
   if (!bound.ok) return bound;
-  const refusal = checkBlockPorts(bound.value, () => planDag(dag, find.function, find.dag));
-  if (refusal !== undefined) return fail(refusal);
+  for (const [node, values] of bound.value) {
+    const refusal = checkBlockForm(node, values, () => {
+      const plan = planDag(dag, find.function, find.dag);
+      return plan.ok ? plan.value.get(node) : undefined;
+    });
+    if (refusal !== undefined) return fail({ ...refusal, node });
+  }
   const request = requestOf({ kind: 'dag', dag }, bound.value, options);
   if (given === undefined) return succeed(request);
   return succeed({
@@ -142,9 +124,8 @@ const bindFunction: Bind = (catalog, name, rawBody, options, brought, given) => 
     withActionParameters(definition, given === undefined ? rawArguments(rawBody) : given.arguments),
   );
   if (!bound.ok) return bound;
-  const refusal = checkBlockPorts(bound.value, () =>
-    succeed(new Map([[definition.name, plannedFunction(definition)]])),
-  );
+  const values = bound.value.get(definition.name);
+  const refusal = values && checkBlockForm(name, values, () => plannedFunction(definition));
   if (refusal !== undefined) return fail(refusal);
   const request = requestOf({ kind: 'function', name: definition.name }, bound.value, options);
   return succeed(given === undefined ? request : withEarlierRun(request, options, given));

@@ -74,13 +74,12 @@ function isOpened(port: Port, opened: OpenedPorts): boolean {
 
 /** @param path the endpoint's path */
 export function withClosedPorts(all: OpenPorts, path: string, opened: OpenedPorts = []): OpenPorts {
-  const keepsValue = (port: Port): boolean =>
-    all.target.kind === 'dag' &&
+  if (all.target.kind !== 'dag') return all;
+  const isClosed = (port: Port): boolean =>
+    port.fixed === undefined &&
     needOf(port.planned, port.name).hasValue &&
     !isOfEndpoint(port, path) &&
     !isOpened(port, opened);
-  const isClosed = (port: Port): boolean =>
-    port.fixed === undefined && (keepsValue(port) || isBlockPort(port.planned, port.name));
   return {
     ...all,
     ports: all.ports.map((port) => (isClosed(port) ? { ...port, isClosed: true } : port)),

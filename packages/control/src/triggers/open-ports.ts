@@ -13,6 +13,7 @@ import {
   type FunctionDefinition,
   hasDefault,
   invocationLevel,
+  isBlockPort,
   type NodeId,
   planDag,
   plannedFunction,
@@ -34,7 +35,7 @@ export interface Port {
   readonly eventOf: FunctionDefinition | undefined;
   /** The trigger's own value, which wins over the caller's. */
   readonly fixed: Argument | undefined;
-  /** Whether the port already has a value that the endpoint's caller may not replace. */
+  /** Whether the port already has a value that the caller may not replace, or belongs to a block. */
   readonly isClosed?: true;
 }
 
@@ -77,13 +78,15 @@ export function openPortsOf(
     const { id: node, parameters, fromEdges } = planned;
     for (const { name, required } of parameters) {
       if (fromEdges.has(name)) continue;
+      const fixed = fixedOf?.(node, name);
       ports.push({
         node,
         planned,
         name,
         required: required && !hasDefault(planned.node, name),
         eventOf: eventFunctionOf(planned, name),
-        fixed: fixedOf?.(node, name),
+        fixed,
+        ...(fixed === undefined && isBlockPort(planned, name) && { isClosed: true }),
       });
     }
   }

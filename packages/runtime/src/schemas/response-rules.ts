@@ -1,5 +1,5 @@
 /**
- * What becomes of a run's writes if its result is an endpoint's error response, for messages and stored
+ * The rules for the writes of a run whose result is an endpoint's error response, in messages and stored
  * records. Without a rule, the run commits.
  */
 import { migrateResponseRule } from '@stormglass/migrations';

@@ -185,6 +185,19 @@ test.each([[undefined], ['*'], ['defaults'], [['put.form', 'sub.form', 'put.from
   },
 );
 
+test.each(['invoke', 'start'])(
+  "a function cannot pass on a block's form with cloud.%s",
+  async (method) => {
+    await using shop = await start();
+    await shop.define('blockPut', BLOCK);
+    await shop.put('/dags/inner', { nodes: [block] });
+    const relay = `(request, cloud) => cloud.${method}('inner', request.body).catch((error) => error.code)`;
+    const base = await shop.serve('relay', relay);
+    const { text: code } = await call(`${base}/relay`, postJson({ form: 'theirs' }));
+    expect(code).toBe('parameter-bound-twice');
+  },
+);
+
 test('a parameter that is only called form stays open', async () => {
   await using shop = await start();
   const base = await shop.serve('submit', '(request, form) => form', { path: '/forms/{form}' });

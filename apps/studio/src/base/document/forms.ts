@@ -2,7 +2,7 @@
  * The forms of the blocks. Each kind of block is one function with the ports `(form, item, from1 … from8)`,
  * and a node has its form as the fixed value of the first. Pure.
  */
-import type { DagName, DagNode, NodeId } from '@stormglass/core';
+import { type DagName, type DagNode, FORM_PORTS, type NodeId } from '@stormglass/core';
 import { type Chip, chipsOf, type FormValue, mapChips } from './form-values.ts';
 
 export const COMPARISONS = ['is', 'is not', '>', '>=', '<', '<=', 'contains'] as const;
@@ -175,12 +175,9 @@ export const FORM_PORT = 'form';
 export const ITEM_PORT = 'item';
 /** The `value` of the edge that brings a *For each* the items that have passed its filter. */
 export const FILTERED_ITEMS = 'result.items';
-export const FROM_PORTS = Array.from({ length: 8 }, (_, at) => `from${at + 1}`);
+export const FROM_PORTS = FORM_PORTS.filter((port) => port.startsWith('from'));
 
-/** The ports that the studio fills, and that neither a user nor a caller should. */
-export const FORM_PORTS: readonly string[] = [FORM_PORT, ITEM_PORT, ...FROM_PORTS];
-
-/** Whether a function, or a sub-DAG around one, has those ports. */
+/** Whether a function, or a sub-DAG around one, has the ports of a block, which the studio fills. */
 export const takesForm = (parameters: readonly string[] = []): boolean =>
   parameters.includes(FORM_PORT) && parameters.includes(FROM_PORTS.at(-1) ?? '');
 

@@ -2,6 +2,7 @@
  * The functions and sub-DAGs that nodes run, in the versions of one plan.
  */
 import {
+  checkBlockForm,
   type DagNode,
   type Failure,
   type FunctionDefinition,
@@ -52,7 +53,7 @@ export function argumentErrorOf(
   const missing = parameters.find(
     (parameter) => parameter.required && !values.has(parameter.name),
   )?.name;
-  if (missing === undefined) return undefined;
+  if (missing === undefined) return checkBlockForm(name, values, () => [...parameters]);
   return {
     type: 'missing-argument',
     detail: `${name} needs a value for ${missing}.`,

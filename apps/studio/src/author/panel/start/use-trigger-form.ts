@@ -3,7 +3,7 @@ import { triggerBody } from '@stormglass/contract';
 import { useState } from 'react';
 import { nowOf, useBackend } from '../../../base/backend/backend.ts';
 import type { Command } from '../../../base/document/command.ts';
-import { FORM_PORTS } from '../../../base/document/forms.ts';
+import { FORM_PORTS } from '@stormglass/core';
 import { typeGesture } from '../../../base/document/typed-gesture.ts';
 import { zoneCommands } from '../../drawing/form-edits.ts';
 import { getSketch, useDrawing } from '../../drawing/use-drawing.ts';

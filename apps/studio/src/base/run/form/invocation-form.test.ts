@@ -1,6 +1,6 @@
 import type { FunctionSummary } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { FORM_PORTS } from '../../document/forms.ts';
+import { FORM_PORTS } from '@stormglass/core';
 import {
   argumentFieldsOf,
   argumentsOf,
