@@ -6,6 +6,7 @@ export { migrateRunRecord } from './history/run-records.ts';
 export { migrateConcern, migrateMark, migrateSavedAnswer } from './runs/marks.ts';
 export { migrateFinding, migrateKeptRequest, migrateKeyedRequests } from './runs/keyed-requests.ts';
 export { migrateFetchOutcome, migrateLoggedRequest } from './runs/deliveries.ts';
+export { migrateEra } from './storage/eras.ts';
 export { migrateBatchIntent, migrateCommitRecord } from './storage/unfinished-changes.ts';
 export { migrateBrowserDraft } from './definitions/browser-drafts.ts';
 export {

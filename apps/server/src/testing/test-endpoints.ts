@@ -98,7 +98,11 @@ export class TestEndpoints {
     this.#clock = clock;
     this.#services = {
       ...server,
-      cluster: { ...server.cluster, refusedRequests: new RefusedRequests() },
+      cluster: {
+        ...server.cluster,
+        refusedRequests: new RefusedRequests(),
+        eras: { mayHaveFormerKeys: () => false },
+      },
       secrets: secretsForEndpoints(secrets),
     };
     this.#watches = new Watches(clock);

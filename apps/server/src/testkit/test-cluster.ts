@@ -151,7 +151,7 @@ export async function startTestCluster({
     processPauseUs,
   };
   const incarnation = await new Incarnations(ownStore).next('api');
-  const eras = await Eras.load(ownStore, incarnation);
+  const eras = await Eras.load(ownStore, incarnation, startedAtMs);
   await eras.begin(startedAtMs);
   const signer = await SessionTokenSigner.open(ownStore, eras);
   const roles = await startMemoryRoles({

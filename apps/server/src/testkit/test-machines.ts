@@ -126,7 +126,7 @@ async function joinCluster(engine: Engine) {
     stop: nothing,
     kill: nothing,
   };
-  const bootstrapRecords = await readBootstrap(bootstrap, machine.view().generation);
+  const bootstrapRecords = await readBootstrap(bootstrap, machine.view().generation, Date.now());
   const workers = new MemoryWorkers({
     ...{ ports, transport, client, incarnation },
     ...inIsolates(ports, bootstrapRecords.signer.placeholderKey),

@@ -3,6 +3,7 @@
  */
 import { shownObjective } from '@stormglass/contract';
 import * as z from 'zod';
+import { migrateEra } from '@stormglass/migrations';
 import { failureNotice } from '../protocol/accepted-records.ts';
 import { targetReference } from './trigger-record.ts';
 
@@ -113,14 +114,22 @@ export const spaceRecord = z.object({
   isDeleted: z.boolean().optional(),
 });
 
-export const eraRecord = z.object({
-  name: z.string(),
-  /** The sequence number of the server startup in which the era began. */
-  start: z.number(),
-  /** Milliseconds since 1970. */
-  sinceMs: z.number(),
-  /** The era is a cluster's generation, and its session tokens have a time. */
-  isTimed: z.boolean().optional(),
-  /** For a timed era that has ended: the database had no write after this time. */
-  untilMs: z.number().optional(),
-});
+export const eraRecord = z.preprocess(
+  migrateEra,
+  z.object({
+    name: z.string(),
+    /** The sequence number of the server startup in which the era began. */
+    start: z.number(),
+    /** Milliseconds since 1970. */
+    sinceMs: z.number(),
+    /** The era is a cluster's generation, and its session tokens have a time. */
+    isTimed: z.boolean().optional(),
+    /** For a timed era that has ended: the database had no write after this time. */
+    untilMs: z.number().optional(),
+    /**
+     * No endpoint has stored an answer under a former kind of idempotency key after this time. 0 if none
+     * ever has.
+     */
+    formerKeysUntilMs: z.union([z.number(), z.literal('unknown')]),
+  }),
+);

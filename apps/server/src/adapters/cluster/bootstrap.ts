@@ -17,7 +17,7 @@ export async function bootstrapGeneration(
   { nowMs, watermarkMs }: { readonly nowMs: number; readonly watermarkMs: number },
   logger: Logger,
 ): Promise<Bootstrap> {
-  const eras = await Eras.load(store, generation);
+  const eras = await Eras.load(store, generation, Math.max(nowMs, watermarkMs));
   await eras.endLast(watermarkMs);
   const era = await eras.begin(nowMs, { isTimed: true });
   await SessionTokenSigner.open(store, eras, () => logger.error(SECRET_REPLACED));
@@ -36,6 +36,7 @@ export async function bootstrapGeneration(
 export async function readBootstrap(
   { shared }: Bootstrap,
   generation: number,
+  wallMs: number,
 ): Promise<{
   readonly eras: Eras;
   readonly signer: SessionTokenSigner;
@@ -44,7 +45,7 @@ export async function readBootstrap(
   const store = memoryStore();
   const records = sharedRecords.parse(JSON.parse(shared));
   await store.save(records.map(([key, text]) => ({ key, bytes: Buffer.from(text, 'base64') })));
-  const eras = await Eras.load(store, generation);
+  const eras = await Eras.load(store, generation, wallMs);
   const signer = await SessionTokenSigner.open(store, eras);
   return { eras, signer, watermarkMs: await latestWatermark([store]) };
 }

@@ -133,7 +133,7 @@ export async function startEmbeddedCluster(config: Config, logger: Logger): Prom
   const { own: ownStore, nodes: stores, group: storeGroup } = folder.stores(clock);
   const incarnations = new Incarnations(ownStore);
   const boot = await incarnations.next(SERVER_NAME, await readLastStart(stores.values()));
-  const eras = await Eras.load(ownStore, boot);
+  const eras = await Eras.load(ownStore, boot, clock.wallMs());
   const era = await eras.begin(startedAtMs);
   const signer = await SessionTokenSigner.open(ownStore, eras, () => logger.error(SECRET_REPLACED));
   const { log, images } = createLogWithImages();

@@ -278,7 +278,7 @@ async function startOn(
   const { id, incarnation, bootstrap, client, ring, compactor, ownStore } = await join(machine);
   options.onJoined(id);
   const { generation, originMs } = machine.view();
-  const { eras, signer } = await readBootstrap(bootstrap, generation);
+  const { eras, signer } = await readBootstrap(bootstrap, generation, clock.wallMs());
   signer.limitTimesTo(() => clock.wallMs() + SKEW_MS);
   const incarnations = new Incarnations(ownStore);
   const supervisor = await host.openSupervisor({

@@ -6,12 +6,15 @@
 import { randomInt } from 'node:crypto';
 import { RECORDS } from '@stormglass/control';
 import { storedCodec } from '@stormglass/node';
-import type { Store } from '@stormglass/runtime';
+import { ANSWER_TTL_MS, type Store } from '@stormglass/runtime';
 import type * as z from 'zod';
 
 export const ERA_PREFIX = RECORDS.eras.prefix;
 const RADIX = 36;
 export const ERA_NAME_LENGTH = 6;
+
+/** A run that was still queued at the upgrade stores its answer a little later. */
+const LATE_ANSWER_MS = 60 * 60 * 1_000;
 
 type Era = z.infer<typeof RECORDS.eras.schema>;
 const codec = storedCodec((stored) => RECORDS.eras.schema.parse(stored));
@@ -20,21 +23,33 @@ export class Eras {
   readonly #store: Store;
   readonly #start: number;
   readonly #byName = new Map<string, Era>();
-  /** Oldest first. The starts of earlier releases have no era. */
+  /** Oldest first. The oldest starts of a folder may have no era. */
   readonly #byStart = new Map<number, Era[]>();
+  #formerKeysUntilMs = 0;
 
   private constructor(store: Store, start: number) {
     this.#store = store;
     this.#start = start;
   }
 
-  /** @param start the number of this start of the server */
-  static async load(store: Store, start: number): Promise<Eras> {
+  /**
+   * @param start the number of this start of the server
+   * @param wallMs a time after every write that the stores had before this start
+   */
+  static async load(store: Store, start: number, wallMs: number): Promise<Eras> {
     const eras = new Eras(store, start);
     const entries = await store.scan({ prefix: ERA_PREFIX, limit: Number.MAX_SAFE_INTEGER });
     const stored = entries.map(({ bytes }) => codec.decode(bytes));
     for (const era of stored.toSorted((a, b) => a.sinceMs - b.sinceMs)) eras.#add(era);
+    const known = stored.map((era) => era.formerKeysUntilMs).find((ms) => ms !== 'unknown');
+    eras.#formerKeysUntilMs = known ?? (stored.length === 0 ? 0 : wallMs);
     return eras;
+  }
+
+  /** Whether an endpoint's answer under a former kind of idempotency key may not have expired yet. */
+  mayHaveFormerKeys(wallMs: number): boolean {
+    const untilMs = this.#formerKeysUntilMs;
+    return untilMs > 0 && wallMs <= untilMs + LATE_ANSWER_MS + ANSWER_TTL_MS;
   }
 
   /** Resolves to the new era's name once it is durable. If the disk refuses, the last era continues. */
@@ -42,7 +57,13 @@ export class Eras {
     const name = randomInt(RADIX ** ERA_NAME_LENGTH)
       .toString(RADIX)
       .padStart(ERA_NAME_LENGTH, '0');
-    const begun = { name, start: this.#start, sinceMs: nowMs, ...(isTimed && { isTimed }) };
+    const begun = {
+      name,
+      start: this.#start,
+      sinceMs: nowMs,
+      ...(isTimed && { isTimed }),
+      formerKeysUntilMs: this.#formerKeysUntilMs,
+    };
     await this.#store.save([{ key: ERA_PREFIX + name, bytes: codec.encode(begun) }]);
     this.#add(begun);
     return name;
@@ -73,7 +94,7 @@ export class Eras {
     return (ofStart?.findLast(({ sinceMs }) => sinceMs <= atMs) ?? ofStart?.[0])?.name;
   }
 
-  /** Whether the folder has lived through this era or, without a name, this start of an earlier release. */
+  /** Whether the folder has lived through this era or, without a name, this start that has no era. */
   includes(start: number, name: string | undefined): boolean {
     const eras = this.#ofStart(start);
     if (name !== undefined) return eras?.some((era) => era.name === name) === true;

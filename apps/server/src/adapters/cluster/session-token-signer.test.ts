@@ -9,12 +9,12 @@ const TOKEN = 'WzIsWyJ3Mi4xIl0sW1sidGsiLDAsMV1dLFtbInRrIl1dXQ';
 
 const tokenOf = (start) => Buffer.from(`[3,${start},[],[],[["é",0]]]`).toString('base64url');
 
-/** Starts as an earlier release does: without an era. */
+/** Starts without an era. */
 const signerOf = async (store, start = 1) =>
-  SessionTokenSigner.open(store, await Eras.load(store, start));
+  SessionTokenSigner.open(store, await Eras.load(store, start, 0));
 
 async function started(store, start) {
-  const eras = await Eras.load(store, start);
+  const eras = await Eras.load(store, start, 0);
   await eras.begin(start * 1_000);
   return { eras, signer: await SessionTokenSigner.open(store, eras) };
 }
@@ -86,7 +86,7 @@ test('after a restore, a token from before the backup verifies and a later one i
 });
 
 test.each([1, 41, 2_000_000])(
-  'the tokens of an earlier release verify up to the start of the backup, %i',
+  'the tokens of a start without an era verify up to the start of the backup, %i',
   async (last) => {
     const store = memoryStore();
     const earlier = await signerOf(store, last);

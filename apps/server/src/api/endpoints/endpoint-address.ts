@@ -12,7 +12,10 @@ export interface TriggerServices extends Pick<
   SpaceServices,
   'triggers' | 'apiKeys' | 'catalog' | 'invocations'
 > {
-  readonly cluster: ControlCluster & Pick<SpaceServices['cluster'], 'refusedRequests'>;
+  readonly cluster: ControlCluster &
+    Pick<SpaceServices['cluster'], 'refusedRequests'> & {
+      readonly eras: Pick<SpaceServices['cluster']['eras'], 'mayHaveFormerKeys'>;
+    };
   readonly secrets: Pick<SpaceServices['secrets'], 'opened' | 'placeholderOf' | 'hasPlaceholder'>;
 }
 

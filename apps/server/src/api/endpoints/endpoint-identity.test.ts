@@ -1,8 +1,10 @@
 // To whom an endpoint's idempotency key belongs, and what uses it up.
 import { storedCodec } from '@stormglass/node';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { ERA_PREFIX } from '../../adapters/cluster/eras.ts';
 import { keyOf } from '../../http/read-content.ts';
 import { makeTestApp } from '../../testkit/test-app.ts';
+import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
 
 const BY_ID = { idempotencyKey: 'request.body.id' };
@@ -176,8 +178,25 @@ test('the header does not count for a read', async () => {
   expect([await get('a'), await get('b')]).toMatchObject([{ text: 'a' }, { text: 'b' }]);
 });
 
-test('an answer that is stored for all callers prevents a second run', async () => {
+test('a keyed request to a new store looks up no former key', async () => {
   await using server = await makeTestApp();
+  const base = await endpointsOf(server.send).serve('hook', '() => "new"', BY_ID);
+  const sent = vi.spyOn(server.cluster.hub.transport, 'send');
+  await call(`${base}/hook`, postJson({ id: 'paid' }, { authorization: 'Basic ann' }));
+  const keys = sent.mock.calls.flatMap(([, one]) => (one.type === 'storage.recall' ? one.key : []));
+  expect(new Set(keys).size).toBe(1);
+});
+
+test('an answer that was stored for all callers before an upgrade still prevents a second run', async () => {
+  const before = await startTestCluster();
+  const codec = storedCodec((value) => value);
+  const [{ key: eraKey, bytes: era }] = await before.ownStore.scan({
+    prefix: ERA_PREFIX,
+    limit: 1,
+  });
+  const withoutField = { ...codec.decode(era), formerKeysUntilMs: undefined };
+  await before.ownStore.save([{ key: eraKey, bytes: codec.encode(withoutField) }]);
+  await using server = await makeTestApp({ cluster: await startTestCluster({ restarts: before }) });
   const { serve, trigger } = endpointsOf(server.send);
   const base = await serve('hook', '() => "new"', BY_ID);
   await trigger('plain', { rollbackOn5xx: false }, { function: 'hook' });

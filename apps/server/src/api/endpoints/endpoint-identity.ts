@@ -6,6 +6,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
+import { lastingMsOf } from '@stormglass/control';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import {
   ENDPOINT_KEY_PREFIX,
@@ -93,8 +94,10 @@ export async function resolveIdentity(
   const credentials = CREDENTIALS.map((name) => parts.headers().get(name) ?? null);
   // No header has a line break, so the key is none of the API's.
   const shared = `${ENDPOINT_KEY_PREFIX}${route.trigger.id}\n${sent.value}`;
-  // A stored answer may be one for all callers, and a sender may still repeat its request.
-  const earlier = await cluster.gateway.recall(shared);
+  // Stored answers may have one of two former keys, until a day after the data's upgrade.
+  const hasFormerKeys = cluster.eras.mayHaveFormerKeys(lastingMsOf(cluster, cluster.ports.nowMs()));
+  // The first kind is the same for all callers.
+  const earlier = hasFormerKeys ? await cluster.gateway.recall(shared) : undefined;
   if (earlier !== undefined && (earlier.answer.failure === undefined || isFact(earlier.answer))) {
     const isPublic =
       credentials.every((credential) => credential === null) && parts.params.size === 0;
@@ -108,8 +111,8 @@ export async function resolveIdentity(
   const isByCredentials =
     ofCredentials === ofAll ||
     (apiKey === null && route.idempotencyPath === undefined) ||
-    // A record of format 12 is always stored under its credentials.
-    (await cluster.gateway.recall(ofCredentials)) !== undefined;
+    // The second kind always includes the credentials.
+    (hasFormerKeys && (await cluster.gateway.recall(ofCredentials)) !== undefined);
   if (isByCredentials) return succeed(identityWith(ofCredentials));
   if (apiKey !== null) return succeed(identityWith(ofAll));
   return succeed({ key: ofAll, digests: new Map([[READER_PART, digestOf(credentials)]]) });

@@ -200,7 +200,7 @@ async function copyCounters(
   await own.save([lastStartEntry(state.generation)]);
   // A store without a watermark would count with the time of its file, which no write of the cluster has.
   await Promise.all(opened.map(({ store }) => store.save([watermarkEntry(watermarkMs)])));
-  await (await Eras.load(own, state.generation)).endLast(watermarkMs);
+  await (await Eras.load(own, state.generation, watermarkMs)).endLast(watermarkMs);
 }
 
 async function fill(folder: string, source: Source, options: ExportOptions): Promise<void> {
