@@ -77,7 +77,7 @@ const withHome = (path) => path.replace(/^~(?=\/|$)/u, () => homedir());
  * @param {string} fallback for an empty text
  */
 export function folderOf(text = '', fallback) {
-  // Earlier releases took the text literally, so a folder of that name has the data.
+  // If a folder has exactly this name, it has the data.
   if (existsSync(text)) return resolve(text);
   const bare = text.trim().replace(/^(["'])([^"']*)\1$/u, '$2');
   return resolve(withHome(bare.trim()) || fallback);

@@ -32,7 +32,7 @@ export function tokenFault(token: string): string | undefined {
 
 /** The full path of a folder. tools/launch/package/command-line.mjs reads a path in the same way. */
 export function folderOf(text: string): string {
-  // Earlier releases took the text literally, so a folder of that name has the data.
+  // If a folder has exactly this name, it has the data.
   if (existsSync(text)) return resolve(text);
   return resolve(bare(text).replace(/^~(?=\/|$)/u, () => homedir()));
 }

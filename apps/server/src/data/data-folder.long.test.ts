@@ -100,7 +100,7 @@ test.each(['cluster', 'storage/s2'])(
     const dataDir = await crashedAfterCommit();
     const store = openLmdbStore({ path: join(dataDir, name) });
     const mark = (await store.load('!mark'))!;
-    // That is how the releases before format 13 read it.
+    // A server that knows no format byte reads it like this.
     expect(() => storedCodec(String).decode(mark)).toThrow(`has format ${STORAGE_VERSION}`);
     await store.save([{ key: '!mark', bytes: Uint8Array.of(STORAGE_VERSION + 1, 0xc1) }]);
     await store.close();

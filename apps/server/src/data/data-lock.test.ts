@@ -50,7 +50,7 @@ test('a lock whose file was removed is taken again, unless another server was fa
 });
 
 test.runIf(process.platform === 'linux')(
-  'a running server of an earlier release holds its folder',
+  'a running server that takes no lock holds its folder',
   async () => {
     const folder = await makeFolder();
     const start = (await readFile('/proc/self/stat', 'utf8')).split(') ').at(-1)!.split(' ')[19];

@@ -13,7 +13,7 @@ import { CannotStart } from '../config/cannot-start.ts';
 import { clearAddress } from './server-address.ts';
 
 export const LOCK_FILE = 'server.lock';
-/** Holds the server's process id for operators, scripts and earlier releases. It locks nothing. */
+/** Holds the server's process id for operators and scripts. It locks nothing. */
 export const PID_FILE = 'server.pid';
 
 const SQLITE_BUSY = 5;
@@ -38,8 +38,8 @@ function lock(path: string, timeout: number): DatabaseSync | undefined {
   }
 }
 
-/** Earlier releases take no lock: they write their pid and, on Linux, when that process started. */
-function isEarlierReleaseRunning(pid: number, start: string | undefined): boolean {
+/** A server that takes no lock writes its pid and, on Linux, when that process started. */
+function isRunningWithoutLock(pid: number, start: string | undefined): boolean {
   if (start === undefined) return false;
   const stat = orUndefined(() => readFileSync(`/proc/${pid}/stat`, 'utf8')) ?? '';
   const [state, ...fields] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -74,7 +74,7 @@ export class DataLock {
     this.#folder = folder;
     const [holder, start] = orUndefined(() => readFileSync(this.#pidPath, 'utf8').split(' ')) ?? [];
     const pid = Number(holder);
-    const held = isEarlierReleaseRunning(pid, start) ? undefined : lock(this.path, START_WAIT_MS);
+    const held = isRunningWithoutLock(pid, start) ? undefined : lock(this.path, START_WAIT_MS);
     if (held === undefined) throw new FolderInUse(folder, pid);
     this.#held = held;
     this.#identity = identityOf(this.path);

@@ -113,7 +113,7 @@ async function checkNodeCount(
   const what =
     `${dataDir} was written with STORAGE_NODES=${written}; with ${storageNodes} nodes, keys ` +
     'may be missed.';
-  // Earlier releases stored no node count and left unused folders behind, so their count is a guess.
+  // Without marks the count is a guess, because such a folder may have unused stores.
   if (marked === undefined || acceptsDataLoss) logger.warn(what);
   else {
     throw new CannotStart(
@@ -157,7 +157,7 @@ const outdatedIn =
     if (keys.length === 0) return outdated;
     const named = keys.slice(0, OUTDATED_NAMED_MAX).map(describeStoreKey).join(', ');
     logger.warn(
-      `After a crash, an older release ran on ${dataDir} without its last commits. They are ` +
+      `After a crash, a release without a journal ran on ${dataDir} without its last commits. They are ` +
         'completed now, except where that could undo a later write: ' +
         `${named}${keys.length > OUTDATED_NAMED_MAX ? ` and ${keys.length - OUTDATED_NAMED_MAX} more.` : '.'}`,
     );

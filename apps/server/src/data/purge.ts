@@ -116,7 +116,7 @@ export class Purge {
     return this.#requests.size > 0;
   }
 
-  /** When each request was first made. An earlier release has not noted that. */
+  /** When each request was first made. `undefined` if its record does not say. */
   get timesMs(): readonly (number | undefined)[] {
     return Array.from(this.#requests.values(), timeOf);
   }

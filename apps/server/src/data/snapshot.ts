@@ -90,7 +90,7 @@ export class Snapshot {
       head: {
         kind: 'manifest',
         takenAt: this.#takenAt,
-        // So the last release can restore the backup of a folder on which this one has not started yet.
+        // The folder's own format, so that the release which wrote it can restore the backup.
         storageVersion: await readNewestFormat(this.#opened),
         stores: this.#stores.map(({ name }) => name),
         omissions,

@@ -2,8 +2,8 @@
  * Each store carries a mark: its data folder, its name, and a generation that counts starts and stops. The
  * marks reveal a file that was swapped for one from another folder or an older backup.
  *
- * A mark's first byte is the format of the folder. Releases before format 13 take that byte for an encoding
- * that they do not know, and so they stop before they change anything.
+ * A mark's first byte is the format of the folder. A server that expects no such byte takes it for an
+ * unknown encoding, and so it stops before it changes anything.
  */
 import { randomUUID } from 'node:crypto';
 import { assert, must } from '@stormglass/core';
@@ -63,7 +63,7 @@ export async function readNewestFormat(
   return Math.max(STORAGE_VERSION_UNMARKED, ...marks.map((bytes) => bytes?.[0] ?? 0));
 }
 
-/** `none` for a new store, and for data formats 1 to 3. */
+/** `none` for a new store, and for data that has never been marked. */
 export type FoundMark = StoreMark | 'none' | 'damaged';
 
 /** The store must not have a newer format than this release. */

@@ -29,7 +29,7 @@ const AHEAD_MS = 200;
 export const isWaiting = (clock: Pick<Clock, 'jumpedAheadMs'>): boolean =>
   (clock.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN;
 
-/** `undefined` if the record is damaged, and in data formats 1 to 3. */
+/** `undefined` if the record is damaged or absent. */
 async function readWatermark(
   store: Pick<Store, 'load'>,
   key = WATERMARK_KEY,

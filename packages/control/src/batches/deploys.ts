@@ -224,7 +224,7 @@ export async function historyOfDeploy(
       : ofProjects;
     return saved.length === 0 ? undefined : { saved, removed: [] };
   }
-  // Earlier releases did not record a deploy's indexes, so assume that it had all existing indexes.
+  // If a deploy's record does not list its indexes, assume that it had all existing indexes.
   const indexesBefore =
     last && (last.deploy.indexes ?? (await deps.cluster.gateway.indexes.list()));
   const namesIn = (list: keyof Names) => [...namesOf(drafts[list]), ...(removed?.[list] ?? [])];

@@ -43,8 +43,8 @@ export interface Drafts {
   readonly onConflict?: ConflictChoice | undefined;
   readonly enableTriggers?: boolean | undefined;
   /**
-   * A deploy refuses new warnings about conditions. An export or a rollback may keep those of an earlier
-   * release.
+   * A deploy refuses new warnings about conditions. An export or a rollback may keep those that its
+   * definitions already had.
    */
   readonly isDeploy?: boolean | undefined;
 }

@@ -35,7 +35,7 @@ export async function warningsOfIndex(
   const never = ineffectiveOfIndex(index);
   if (stored !== undefined) {
     const detail =
-      'An earlier release built this index, so the brackets in its fields are treated as ' +
+      'This index was built to treat the brackets in its fields as ' +
       'part of a name. To have them read as a path, delete the index and declare it again.';
     return hasBrackets(stored) && stored.readsBrackets !== true ? [...never, { detail }] : never;
   }

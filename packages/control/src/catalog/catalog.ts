@@ -627,7 +627,7 @@ export class Catalog {
       : { kind: 'function', name: newest.name };
   };
 
-  /** Earlier releases stored the invoked version of a DAG only with the invocation, so it is archived now. */
+  /** For a stored run without a program. Only the run has its version of the DAG, so that is archived. */
   async archiveUnversioned(target: InvocationTarget): Promise<Program> {
     const unversioned = unversionedProgram(target);
     if (target.kind === 'dag' && (await this.dags.version(unversioned)) === undefined)

@@ -20,7 +20,7 @@ import { RECORDS } from '../tables/all-tables.ts';
 import { dropDamagedRecords } from './damaged-records.ts';
 import { ChangeCounter } from './equal-versions.ts';
 
-/** Definitions saved by earlier releases have no id; their name serves as the id. */
+/** If a definition has no id, its name serves as the id. */
 export const idOf = ({ id, name }: Definition): string => id ?? name;
 
 /** Names cannot contain a dot, so an id never collides with a name. */
@@ -30,8 +30,7 @@ export const newNonce = (random: Random): string => randomHex(random, 6);
 
 /**
  * Adds a nonce to the version, because a version number can repeat after a restore or when a definition is
- * recreated. Definitions saved by earlier releases have no nonce and keep their old ETag. A rename keeps the
- * ETag.
+ * recreated. A stored definition without a nonce has its id in that place. A rename keeps the ETag.
  */
 export const etagOfDefinition = (definition: Definition): string =>
   `${definition.version}-${definition.nonce ?? idOf(definition)}`;

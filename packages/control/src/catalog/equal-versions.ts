@@ -1,6 +1,6 @@
 /**
  * Distinguishes versions that changed something from versions that saved the same content again. It compares
- * the archived versions, so it also works for definitions saved by earlier releases.
+ * the archived versions, so nothing has to be stored for it.
  */
 import type { ControlPorts } from '../ports/ports.ts';
 import type { Definition } from '../protocol/program.ts';

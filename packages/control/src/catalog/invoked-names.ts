@@ -1,7 +1,6 @@
 /**
  * Finds the literal names that source code passes to `cloud.invoke` and `cloud.start`, and everything that a
- * function or DAG can run. The names are read from the source text, so this also works for functions saved by
- * earlier releases.
+ * function or DAG can run. The names are read from the source text, so nothing has to be stored for them.
  */
 import {
   codeTextsOf,

@@ -181,8 +181,8 @@ export function withSentBy(
 }
 
 /**
- * The run's keyed requests. They may be unknown: earlier releases did not record them, and a trace can be
- * disabled or lost.
+ * The run's keyed requests. They may be unknown: its last event may lack them, and a trace can be disabled or
+ * lost.
  */
 function keyedRequestsOf(
   { attempts }: RunRecord,

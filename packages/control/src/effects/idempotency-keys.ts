@@ -9,7 +9,7 @@ import { keySourceOf } from '../protocol/run-record.ts';
 import { committedSegmentsOf, jsonOrNothing, type TracedRun } from './traced-run.ts';
 
 export interface KeyUse {
-  /** Empty for a request without a key, and absent in the events of earlier releases. */
+  /** Empty for a request without a key, and absent if its event does not say. */
   readonly key: string | undefined;
   readonly invocation: string;
   /** Names one try of the call, in one attempt of one run. */

@@ -42,7 +42,7 @@ test('the newest entries outlive their author, and reach a machine that starts l
   const [first, second] = [start('m1'), start('m2')];
   for (const value of [1, 2, 3, 4]) first.put(`k${value}`, value);
   members.delete('m1');
-  members.add('one of an earlier release');
+  members.add('one that does not answer');
   const third = start('m3');
   second.put('k3', 30);
   await expect.poll(() => third.values(), { interval: 0 }).toEqual([2, 30, 4]);

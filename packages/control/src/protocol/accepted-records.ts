@@ -249,7 +249,7 @@ export const acceptedInvocation = z.object({
     })
     .partial()
     .optional(),
-  /** The next three are for the history; earlier releases omit them. `arguments` is saved with the answer. */
+  /** The next three are for the history, and a record may lack them. `arguments` is saved with the answer. */
   program: z.string().optional(),
   ordinal: z.number().optional(),
   arguments: storedArguments.optional(),

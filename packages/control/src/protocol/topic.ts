@@ -19,7 +19,7 @@ export interface Encoded<T> {
 export type Payload<T> = z.ZodType<T> | Encoded<T>;
 
 export interface Topic<Request, Answer> {
-  /** Must never change. An earlier release does not answer a topic that it does not know. */
+  /** Must never change. A machine does not answer a topic that it does not know. */
   readonly name: string;
   readonly request: Payload<Request>;
   readonly answer: Payload<Answer>;

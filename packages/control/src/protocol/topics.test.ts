@@ -50,7 +50,7 @@ test('the topics between machines are those of this protocol version', () => {
   expect(since).toBeLessThanOrEqual(PROTOCOL_VERSION);
 });
 
-test('no two topics share a name, and no topic that an earlier release uses has been removed', () => {
+test('no two topics share a name, and no topic that the last release uses has been removed', () => {
   const byPrefix = Object.groupBy(topics, ({ name }) => name.slice(0, name.indexOf('.')));
   const lines = Object.entries(byPrefix).map(
     ([prefix, all = []]) =>

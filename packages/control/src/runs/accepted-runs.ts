@@ -709,7 +709,7 @@ export class AcceptedRuns {
     const { cluster, catalog, history, masking } = this.#deps;
     const { id, request, waiting, answer, forRetry } = stored;
     this.answers.onAccepted(id);
-    // Records from the first releases have neither a program nor an ordinal.
+    // A record may lack both. No migration can supply them, since they need the catalog and the history.
     const program =
       stored.program === undefined
         ? await catalog.archiveUnversioned(stored.target)

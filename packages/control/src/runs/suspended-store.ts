@@ -55,7 +55,7 @@ export interface Due {
   readonly key: string;
   readonly id: InvocationId;
   readonly dueMs: number;
-  /** The run's line in the queue. An entry from data format 12 does not name a real line. */
+  /** The run's line in the queue. A stored entry may name a line that does not exist. */
   readonly line: string;
 }
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { areSameDigests, base64Of, base64UrlOf, sha256Of } from './digests.ts';
 
 test.each(['', 'plain', 'größer 🌩', 'half of a pair \uD83C'])(
-  'the digest of %j is the one that earlier releases have stored',
+  'the digest of %j is the one that stored records have',
   (text) => {
     const digest = sha256Of(text);
     expect(base64Of(digest)).toBe(hash('sha256', text, 'base64'));

@@ -12,7 +12,7 @@ interface Due {
 }
 
 /**
- * The event in EventBridge's format. A handler saved by an earlier release gets only `time`. The adapter for
+ * The event in EventBridge's format. A handler without `runsAs` gets only `time`. The adapter for
  * the `fetch` form also gets the fields that Workers and Netlify pass to a function.
  */
 export function scheduledEventOf(

@@ -23,7 +23,7 @@ const lineOf = ({ run, address }: Pick<SignalNote, 'run' | 'address'>): string =
 
 /**
  * Compares by commit time, not call time: a run that calls first may commit last, and a worker's clock may be
- * wrong or set back. A note from 1.2.0 has neither field.
+ * wrong or set back. A note without these fields keeps its place.
  */
 const isLater = (a: SignalNote, b: SignalNote): boolean =>
   a.segment === b.segment

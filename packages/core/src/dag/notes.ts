@@ -1,10 +1,8 @@
 /**
  * Notes on a DAG's canvas. A note is stored as a layout entry whose name is `#`, a number, a space and the
- * text. No node can have such a name, and any code that copies a layout preserves the notes, even in earlier
- * releases.
+ * text. No node can have such a name, and any code that copies a layout preserves the notes.
  *
- * A frame is a note with a second entry, named `#`, its number and `:corner`. Earlier releases show it as a
- * note.
+ * A frame is a note with a second entry, named `#`, its number and `:corner`.
  */
 import type { NodePlace } from './dag.ts';
 

@@ -85,8 +85,8 @@ export interface SetCapsule extends MergedMetadata, AfterDelete {
   readonly kind: 'set';
   readonly elements: ReadonlySet<EncodedValue>;
   /**
-   * The set was saved before storage format 6 and has not grown since. It keeps its old entity tag, because
-   * clients and the history still hold that tag.
+   * The set was stored with the former kind of entity tag and has not grown since. It keeps that tag,
+   * because clients and the history still hold it.
    */
   readonly hasFormerTag?: boolean | undefined;
 }

@@ -84,7 +84,7 @@ test.each([
   [many, '3xyu54nv9l'],
   [[`"${long}a"`], '6jtdh4ii3g'],
   [['"ann"', '"ben"', '"cleo"', '"dan"', '"hello"'], '59fvi5yvie'],
-])('a set of an earlier release keeps its tag until it grows (%#)', (elements, tag) => {
+])('a set with the former kind of tag keeps it until it grows (%#)', (elements, tag) => {
   const former = afterRestart({ ...setOf(elements), hasFormerTag: true }, 2);
   const part = setOf(elements.slice(0, 1));
   const same = [former, joinCapsules(former, part), joinCapsules(part, former)];

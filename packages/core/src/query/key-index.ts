@@ -9,8 +9,8 @@ export interface KeyIndex {
   readonly prefix: string;
   readonly fields: readonly string[];
   /**
-   * Whether brackets in a field are path syntax. If not, they are part of a name, as in the positions that
-   * release 1.1.0 stored.
+   * Whether brackets in a field are path syntax. If not, they are part of a name, also in the stored
+   * positions.
    */
   readonly readsBrackets?: true | undefined;
 }

@@ -20,7 +20,7 @@ const pinOf = (wheel: string): string => wheel.replace(/@.*/u, '');
 export const pinsOf = ({ packages = {} }: PythonPackages): readonly string[] =>
   Object.entries(packages).map(([name, version]) => `${normalisedName(name)}==${version}`);
 
-/** `undefined` for an environment that an earlier release has made. */
+/** `undefined` for an environment without a list of its wheels. */
 const wheelsIn = (environment: string): Promise<readonly string[] | undefined> =>
   readFile(join(environment, WHEELS_FILE), 'utf8').then(
     (text) => text.split('\n').map(pinOf),

@@ -37,7 +37,7 @@ export class WheelStore {
 
   /**
    * The wheels that the hashes of the requirements allow.
-   * @param trustsUnknown whether those count whose hash is unknown, because version 1.0.0 has installed them
+   * @param trustsUnknown whether those count that were installed without a record of their hash
    */
   async wheelsFor(
     wanted: readonly Requirement[],

@@ -2,7 +2,7 @@
  * The byte layout of keys and records in LMDB.
  *
  * A record is a tag, a CRC-32 over the stored key and the payload, and the payload. Under a truncated
- * key the payload starts with the length and the bytes of the full key. Records of data formats 1 to 3
+ * key the payload starts with the length and the bytes of the full key. Untagged records
  * have neither tag nor checksum.
  */
 import { createHash } from 'node:crypto';

@@ -10,7 +10,7 @@ import { packInSteps } from './pack-in-steps.ts';
 
 /** Names the encoding only. The fields of records are versioned by the runtime's `STORAGE_VERSION`. */
 const FORMAT = 1;
-/** The same encoding, for the head of a large set or map. Earlier releases would take it for the whole. */
+/** The same encoding, for the head of a large set or map. No reader may take it for the whole. */
 const FORMAT_OF_HEAD = 2;
 const FORMAT_BYTES = 1;
 

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Masking } from './masking.ts';
 
-/** The quick test of release 1.3.0: the longest run of letters and digits in the first eight characters. */
+/** A coarser quick test: the longest run of letters and digits in the first eight characters. */
 class CoarseMask extends Mask {
   constructor(masked) {
     super(masked);
@@ -60,7 +60,7 @@ const jsonAround = (value) =>
     .tuple(textAround(value), fc.constantFrom(...ENCODERS), fc.option(fc.nat(40)))
     .map(([text, encode, cut]) => `[${encode(text)}]`.slice(0, cut ?? undefined).toWellFormed());
 
-test('a mask replaces exactly what the quick test of 1.3.0 let it replace', () => {
+test('a mask replaces exactly what a coarser quick test lets it replace', () => {
   const cases = credential.chain((value) =>
     fc.tuple(fc.constant(value), textAround(value), jsonAround(value)),
   );

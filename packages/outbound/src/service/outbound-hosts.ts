@@ -37,7 +37,7 @@ export class OutboundHosts {
 
   /** The entries of the hosts at which a request changes nothing that matters. */
   harmless(): readonly string[] {
-    // A controller of 1.2.0 removes a host, and leaves its flag.
+    // The stored flags may name a host that has been removed.
     return (this.#table.get(HARMLESS_KEY) ?? []).filter((entry) => this.all().includes(entry));
   }
 

@@ -570,7 +570,7 @@ export class RunRequests {
     const { service } = this.#options;
     if (isSafeRequest(request)) return [service.digest(request)];
     const bare = this.#bareDigestOf(request);
-    // Up to format 12, a request was recorded with its headers.
+    // A loaded record's digest may include the headers, and a digest cannot be migrated.
     return this.#hasLoaded ? [...new Set([bare, service.digest(request)])] : [bare];
   }
 

@@ -139,7 +139,7 @@ export class LinkDecoder {
 /**
  * Creates the encoder and the decoder for one end of a link.
  * @param numbersValues whether to replace large written values by numbers. Set it only if the other end does
- * too, which earlier releases do not.
+ * too.
  */
 export function linkCodec(
   side: LinkSide,

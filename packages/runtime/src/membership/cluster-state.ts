@@ -19,8 +19,8 @@ import { STORAGE_VERSION } from '../storage/records/storage-version.ts';
 import { timeReport } from '../time/timekeeper.ts';
 
 /**
- * The field values that upgrade a state to this release. After that, machines of earlier releases cannot take
- * part.
+ * The field values that upgrade a state to this release. After that, machines of the last release cannot
+ * take part.
  */
 export const OF_THIS_RELEASE = {
   version: STORAGE_VERSION,
@@ -57,8 +57,8 @@ export type Tenure = Readonly<z.infer<typeof tenure>>;
 
 const storedState = z.object({
   /**
-   * The format version of the database's data. Releases up to format 12 store 1 here, and refuse any other
-   * value.
+   * The format version of the database's data. 1 stands for any format that is not above
+   * `STORAGE_VERSION_UNMARKED`.
    */
   version: z.int().min(1).max(STORAGE_VERSION),
   /** The protocol version that the members speak. */

@@ -92,7 +92,7 @@ export interface ResponseRecord {
   readonly ordinal: number;
   /** The outcome to replay to a new attempt. */
   readonly outcome: FetchOutcome;
-  /** Absent for a safe request, and in the records of early releases. */
+  /** Absent for a safe request. A stored record of an unsafe request may lack it too. */
   readonly unsafe?: UnsafeRequest | undefined;
   /**
    * Set if the record is an intent, not a response. An intent is saved before an unsafe request is sent.

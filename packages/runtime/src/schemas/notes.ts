@@ -11,9 +11,9 @@ const ofRun = {
   depth: z.number(),
 };
 
-/** A sequence number over the starts and signals that one run sends. Absent up to 1.2.0. */
+/** A sequence number over the starts and signals that one run sends. Absent if it is unknown. */
 const order = z.number().optional();
-/** When the function made its call, in milliseconds since 1970. Absent up to 1.2.0. */
+/** When the function made its call, in milliseconds since 1970. Absent if it is unknown. */
 const sentAtMs = z.number().optional();
 
 /** A committed `cloud.start`. */
@@ -46,8 +46,8 @@ export const signalNote = z.object({
   order,
   sentAtMs,
   /**
-   * When the sender's commit began, by the clock that timestamps writes, which never goes back. Absent up to
-   * 1.2.0.
+   * When the sender's commit began, by the clock that timestamps writes, which never goes back. Absent if
+   * it is unknown.
    */
   committedAtMs: z.number().optional(),
   /** The path of a wait, and its result as JSON text. Absent for a cancellation. */

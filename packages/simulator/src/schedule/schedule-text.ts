@@ -64,7 +64,7 @@ export function parseScheduleText(
   return { seed: data.seed, scenario: { ...scenario, functions } };
 }
 
-/** The step of earlier releases for a run with one wait. */
+/** A step that saved schedules may have for a run with one wait. */
 interface ApproveStep extends Pick<WaitingStep, 'name' | 'level' | 'workMs'> {
   readonly do: 'approve';
   readonly timeoutMs: number;

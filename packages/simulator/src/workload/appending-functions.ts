@@ -1,5 +1,5 @@
 /**
- * No seed draws these functions, but schedules that 1.0.0 has saved name them.
+ * No seed draws these functions, but saved schedules name them.
  */
 import type { ScenarioFunction } from '../schedule/scenario.ts';
 

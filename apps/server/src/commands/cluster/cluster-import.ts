@@ -161,7 +161,7 @@ async function copyFolder(opened: readonly OpenStore[], options: ImportOptions):
 
 const unknownNodeCount = (dataDir: string): CommandFailed =>
   new CommandFailed(
-    `${dataDir} is from an early release, and does not say how many storage nodes it has. Start the ` +
+    `${dataDir} does not say how many storage nodes it has. Start the ` +
       'server on it once, without ENGINE and with its usual STORAGE_NODES. Then run the import again.',
   );
 

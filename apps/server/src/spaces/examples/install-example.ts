@@ -88,7 +88,7 @@ async function isInstalledAt(
         keyPrefixOf(example, present) === prefix && (prefix !== '' || namesKeys(present.source)),
     );
   if (hasCode) return true;
-  // The functions may have been changed or deleted since, or come from an older release.
+  // The functions may have been changed or deleted since, or the example may have changed.
   const inputs = (await example.entries()).filter(([key]) => !isWritten(example, key));
   for (const [key, value] of inputs) {
     const capsule = await gateway.get(prefix + key);

@@ -1,6 +1,5 @@
 /**
- * The bridge's ways to answer the caller of an endpoint before the call's end. A worker of an earlier release
- * lacks them.
+ * The bridge's ways to answer the caller of an endpoint before the call's end.
  */
 interface Caller {
   /** Sends a body that is a stream and leaves it empty, if the endpoint streams. */

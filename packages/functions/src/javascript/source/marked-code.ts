@@ -20,7 +20,7 @@ export interface MarkedCode {
 const isCallSite = (site: unknown): site is CallSite =>
   Array.isArray(site) && site.map((field) => typeof field).join() === 'number,number,number,string';
 
-/** The build has found them, unless it was that of an earlier release. An imported map may be anything. */
+/** The build has found them, but a stored artifact may lack them. An imported map may be anything. */
 function sitesOfArtifact({ map }: Artifact): readonly CallSite[] {
   try {
     const { x_stormglass_calls: sites }: Readonly<Record<string, unknown>> = JSON.parse(map);

@@ -1,7 +1,7 @@
 /**
  * Finds what a function uses and Stormglass lacks, without running it
- * (docs/guides/other-platforms.md#warnings). The function is saved all the same: the place may never be
- * reached, and earlier releases took such sources.
+ * (docs/guides/other-platforms.md#warnings). The function is saved all the same, since the place may never
+ * be reached.
  */
 import type { FunctionWarning } from '@stormglass/core';
 import type { Analysis } from '../source/analyze-source.ts';

@@ -244,7 +244,7 @@ const leavesKeyFree = (answer: InvocationAnswer, committed: Session | undefined)
 
 /**
  * Builds the `keyedRequests` field. It is set, even if empty, whenever the run may have sent a request,
- * because a run that sent requests and lacks the field is taken to be from an earlier release.
+ * because otherwise the keyed requests of a run that sent requests count as unknown.
  */
 function keptKeyed(
   invocation: Invocation,

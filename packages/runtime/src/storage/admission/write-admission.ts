@@ -159,7 +159,7 @@ export class WriteAdmission {
     return undefined;
   }
 
-  /** Fails for a value that an earlier release let grow too large to send. */
+  /** Fails for a stored value that is too large to send. */
   checkStored(key: Key, capsule: Capsule): Failure | undefined {
     return this.#checkBytes(key, encodedBytes(capsule));
   }

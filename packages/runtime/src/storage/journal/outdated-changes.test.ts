@@ -1,4 +1,4 @@
-// Replaying the journal into a store on which an older release, without journal support, has run since.
+// Replaying the journal into a store on which a release without a journal has run since.
 import { EMPTY_CLOCK, NO_DEPENDENCIES } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { memoryStore } from '../../memory/memory-store.ts';

@@ -1,7 +1,7 @@
 /**
- * Prevents a journal replay from undoing later writes. Releases before format 12 do not know about the
- * journal, but can start on a format 12 folder that has one. Anything that such a release writes is newer
- * than everything in the journal.
+ * Prevents a journal replay from undoing later writes. A release without a journal can start on a folder
+ * that has one but stores no format number. Anything that such a release writes is newer than everything in
+ * the journal.
  */
 import { covers, type StorageId, versionOf } from '@stormglass/core';
 import type { Codec } from '../../ports/codec.ts';
@@ -75,7 +75,7 @@ async function outdatedIn(
     if (isOfValue(key)) return current.has(valueKeyOf(key));
     if (key.startsWith(ANSWER_PREFIX))
       return (await store.load(key).catch(ignoreRefusal)) === undefined;
-    // Older releases never touch notes and watches, so those changes are current. Starting such a release
+    // A release without a journal never touches notes and watches, so those changes are current. Its start
     // settled all other records: commits, replicas and dependencies.
     return key.startsWith(NOTE_PREFIX) || key.startsWith(WATCHES_PREFIX);
   };

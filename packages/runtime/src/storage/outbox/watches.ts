@@ -83,7 +83,7 @@ export class Watches {
       return;
     }
     const before = this.#revisions.get(space) ?? 0;
-    // Write no record until a key trigger exists, so that an earlier release can still open the store.
+    // Write no record until a key trigger exists.
     const isNeverWatched = before === 0 && watches.length === 0;
     if (isNeverWatched || before !== request.revision) {
       then({ revision: before, isSet: isNeverWatched });

@@ -8,7 +8,7 @@ import { numberEntry, readNumber } from './number-record.ts';
 /** No keyspace begins with `!`. */
 const START_KEY = '!start';
 
-/** `undefined` before the first start, if the record is damaged, or if an earlier release wrote the data. */
+/** `undefined` if the record is damaged or absent, as it is before the first start. */
 export const readStart = (store: Pick<Store, 'load'>): Promise<number | undefined> =>
   readNumber(store, START_KEY);
 

@@ -71,8 +71,7 @@ function parseCapsule(value: unknown): Capsule {
 }
 
 /**
- * Determines which kind of entity tag a set has. From format 6 on, its record always says so. An older record
- * has the former kind.
+ * Determines which kind of entity tag a set has. A record that does not say has the former kind.
  */
 function withKindOfTag(capsule: Capsule): Capsule {
   if (capsule.kind !== 'set') return capsule;

@@ -10,7 +10,7 @@ import { DELETED_PREFIX, USER_PREFIX } from '../records/store-key.ts';
 import type { StoredCapsule } from '../records/stored-capsule.ts';
 import type { Tally } from './tally.ts';
 
-/** Marks a store whose tombstones are all under `DELETED_PREFIX`. Earlier releases mixed them with values. */
+/** Marks a store whose tombstones are all under `DELETED_PREFIX`. Otherwise they are among the values. */
 export const APART_KEY = '!deleted';
 
 /** Limits for one page of the scan. */
