@@ -263,7 +263,7 @@ test('without room writes are refused whole; reads, deletes and a start work, an
   expect(server.output).not.toContain('bug');
 });
 
-test('only the owner can read a data folder, also one that an earlier release made', async ({
+test('only the owner can read a data folder, also one that others could read before', async ({
   ownServer: server,
 }) => {
   const earlier = await ServerProcess.start({

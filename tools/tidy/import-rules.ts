@@ -14,8 +14,9 @@ interface Rule {
   readonly refuses: (target: string, path: string) => boolean;
 }
 
-const PURE =
-  /^packages\/(?:core|migrations|contract|client|runtime|control|checker|simulator|lab|lessons)\/src\/(?!commands)/u;
+const PURE_PACKAGES =
+  'core|migrations|contract|client|runtime|control|checker|simulator|lab|lessons';
+const PURE = new RegExp(`^packages/(?:${PURE_PACKAGES})/src/(?!commands)`, 'u');
 const ROLE = /^packages\/runtime\/src\/(storage|cache|executor|scheduler|gateway|membership)\//u;
 /** The stored format is no part of the storage role. */
 const RECORDS = /^packages\/runtime\/src\/storage\/records\//u;

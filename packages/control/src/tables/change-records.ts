@@ -62,7 +62,7 @@ const currentIntent = z.object({
   deleted: z.object({ functions: z.array(storedFunction), dags: z.array(storedDag) }).optional(),
 });
 
-/** What a copy, an import or a deploy is about to change. */
+/** The changes that a copy, an import or a deploy is about to make. */
 export const batchIntent = z.preprocess(migrateBatchIntent, currentIntent);
 export type Intent = z.infer<typeof batchIntent>;
 

@@ -1,4 +1,4 @@
-/** What replaces an argument that the history did not keep. */
+/** The text that replaces an argument that the history did not keep. */
 const NOT_KEPT = '"[not kept]"';
 
 interface ParsedRun {

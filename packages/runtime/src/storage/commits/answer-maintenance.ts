@@ -1,6 +1,6 @@
 /**
  * Background maintenance of idempotency records. It removes expired records, drops the oldest answers of a
- * full budget (keeping only the fact that each request ran), and indexes the records that have no index entries.
+ * full budget (keeping only the fact that each request ran), and indexes records that have no entries.
  * Saves trigger the work, so an idle node reads nothing. Each change goes through its key's queue, and is
  * based on what the store contains at that point.
  */

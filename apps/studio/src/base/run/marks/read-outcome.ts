@@ -72,6 +72,6 @@ export function writtenPreview({
   if (added !== undefined) return added < 0 ? `−${-added}` : `+${added}`;
   if (operation !== 'merge' || preview === undefined) return preview;
   if (lattice === 'max') return `≥${preview}`;
-  // Earlier releases recorded only the writer's share of a counter, which is no value of the key.
+  // A stored event may have only the writer's share of a counter, which is no value of the key.
   return Number.isNaN(Number(preview)) ? preview : undefined;
 }
