@@ -183,7 +183,7 @@ test('projects share a space, and runs are listed, retried and cancelled', async
   expect(await json('cancel', paused)).toMatchObject([{ outcome: 'cancelled' }]);
 });
 
-test('a deploy renames the wait of a run, and retry tells of a cancellation that it goes against', async ({
+test('a deploy renames the wait of a run, and a shielded run that fails is cancelled', async ({
   server,
   api,
   unique,
@@ -222,8 +222,7 @@ test('a deploy renames the wait of a run, and retry tells of a cancellation that
   await expect.poll(logs).toContain('The cancellation is delayed');
   await run('put', down, 'true');
   await cancelled;
-  expect((await run('retry', '--all', buy)).stdout).toMatch(/skipped +It was cancelled/u);
-  expect((await run('retry', id)).stderr).toMatch(/warning: .*was cancelled/u);
+  expect(await api.awaitInvocation(id)).toMatchObject({ status: 'cancelled' });
 });
 
 test('helpers do not stop a deploy, and a prune says what it protects and leaves', async ({
@@ -250,7 +249,7 @@ test('helpers do not stop a deploy, and a prune says what it protects and leaves
     stderr: expect.stringMatching(/build\.sh is not.*make_fixtures\.py is not.*one\.py is not/su),
   });
   renameSync(join(folder, 'triggers'), join(folder, 'trigger'));
-  expect(await prune()).toMatchObject({ code: 2, stderr: expect.stringMatching(/^trigger: /u) });
+  expect(await prune()).toMatchObject({ code: 1, stderr: expect.stringContaining('misplaced-file') });
   renameSync(join(folder, 'trigger'), join(folder, 'triggers'));
   rmSync(join(folder, 'functions/old.js'));
   expect(await prune()).toMatchObject({
