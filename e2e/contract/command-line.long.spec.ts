@@ -249,7 +249,10 @@ test('helpers do not stop a deploy, and a prune says what it protects and leaves
     stderr: expect.stringMatching(/build\.sh is not.*make_fixtures\.py is not.*one\.py is not/su),
   });
   renameSync(join(folder, 'triggers'), join(folder, 'trigger'));
-  expect(await prune()).toMatchObject({ code: 1, stderr: expect.stringContaining('misplaced-file') });
+  expect(await prune()).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('misplaced-file'),
+  });
   renameSync(join(folder, 'trigger'), join(folder, 'triggers'));
   rmSync(join(folder, 'functions/old.js'));
   expect(await prune()).toMatchObject({
