@@ -192,7 +192,7 @@ test('a DAG of 1.2.0, whose blocks have ports, opens, is edited, is published an
   expect(documentStore.getState().saveProblem).toBeUndefined();
 
   expect(await unwrap(getDag(client, 'charge'))).toMatchObject({
-    nodes: DAG_WITH_PORTS.nodes.with(-1, { ...node, arguments: fixed }),
+    nodes: [...DAG_WITH_PORTS.nodes.slice(0, -1), { ...node, arguments: fixed }],
     edges: DAG_WITH_PORTS.edges,
   });
   expect(await charge(2)).toEqual([42, '/v2/charge', '{"order":2}']);
