@@ -91,12 +91,63 @@ function describeSyntaxError(before, rest) {
  * @returns {unknown}
  */
 function parseJson(text, file, advice = '') {
+  let value;
   try {
-    return JSON.parse(text);
+    value = JSON.parse(text);
   } catch {
     const offset = offsetOfSyntaxError(text);
     const what = describeSyntaxError(text.slice(0, offset), text.slice(offset));
     throw unreadable(`This is not JSON: ${what}.${advice}`, { file, ...placeAt(text, offset) });
+  }
+  // Users cannot correct an installed package, and npm has read its files as `JSON.parse` does.
+  if (!file.split('/').includes('node_modules')) refuseRepeatedMember(text, file);
+  return value;
+}
+
+/**
+ * Yields each member and item of valid JSON, with the path to it. The path is reused for the next one.
+ *
+ * @param {string} text
+ * @returns {Generator<{ steps: readonly (string | number)[], offset: number }>}
+ */
+function* fieldsIn(text) {
+  /** @type {(string | number)[]} */
+  const steps = [];
+  let previous = '';
+  for (const { 0: token, index = 0 } of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+|\S/gu)) {
+    const step = steps.at(-1);
+    if (/^[{[,]$/u.test(previous) && token !== '}' && token !== ']') {
+      steps[steps.length - 1] = typeof step === 'number' ? step + 1 : JSON.parse(token);
+      yield { steps, offset: index };
+    }
+    if (token === '{' || token === '[') steps.push(token === '[' ? -1 : '');
+    if (token === '}' || token === ']') steps.pop();
+    previous = token;
+  }
+}
+
+/**
+ * `JSON.parse` silently keeps the last of two members with one name, which a merge in git easily leaves.
+ *
+ * @param {string} text valid JSON
+ * @param {string} file for messages
+ */
+function refuseRepeatedMember(text, file) {
+  /** @type {Map<string, number>[]} The offset of each member so far, in the open object of each depth. */
+  const open = [];
+  for (const { steps, offset } of fieldsIn(text)) {
+    open.length = steps.length;
+    const name = steps.at(-1);
+    if (typeof name !== 'string') continue;
+    const members = (open[steps.length - 1] ??= new Map());
+    const first = members.get(name);
+    if (first !== undefined)
+      throw unreadable(
+        `This object already has ${JSON.stringify(name)}, on line ${placeAt(text, first).line}. ` +
+          'Combine the two, or remove one.',
+        { file, ...placeAt(text, offset) },
+      );
+    members.set(name, offset);
   }
 }
 
@@ -166,21 +217,10 @@ export function withFields(text, fields) {
  * @param {readonly string[]} path
  */
 export function placeOfField(text, path) {
-  /** @type {(string | number)[]} */
-  const steps = [];
   let found = { depth: 0, offset: text.search(/\S/u) };
-  let previous = '';
-  for (const { 0: token, index = 0 } of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+|\S/gu)) {
-    const step = steps.at(-1);
-    if (/^[{[,]$/u.test(previous) && token !== '}' && token !== ']') {
-      steps[steps.length - 1] = typeof step === 'number' ? step + 1 : JSON.parse(token);
-      if (steps.length > found.depth && steps.every((segment, at) => String(segment) === path[at]))
-        found = { depth: steps.length, offset: index };
-    }
-    if (token === '{' || token === '[') steps.push(token === '[' ? -1 : '');
-    if (token === '}' || token === ']') steps.pop();
-    previous = token;
-  }
+  for (const { steps, offset } of fieldsIn(text))
+    if (steps.length > found.depth && steps.every((segment, at) => String(segment) === path[at]))
+      found = { depth: steps.length, offset };
   return placeAt(text, found.offset);
 }
 

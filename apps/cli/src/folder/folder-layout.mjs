@@ -93,6 +93,17 @@ export function meaningsOf(written) {
   ];
 }
 
+/**
+ * The TypeScript files that compile to this file.
+ *
+ * @param {string} path
+ */
+export function sourcesOf(path) {
+  const [, stem, kind = ''] = /^(.*)\.([cm]?)jsx?$/u.exec(path) ?? [];
+  if (stem === undefined) return [];
+  return kind === '' ? [`${stem}.ts`, `${stem}.tsx`] : [`${stem}.${kind}ts`];
+}
+
 /** @param {string} specifier */
 export const packageNameOf = (specifier) =>
   specifier.split('/', specifier.startsWith('@') ? 2 : 1).join('/');

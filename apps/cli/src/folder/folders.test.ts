@@ -76,8 +76,42 @@ test.each([
   [{ 'functions/b.js': Buffer.from('\n// Köln', 'latin1') }, /^functions\/b\.js:2:5: .*UTF-8/u],
   [{ 'stormglass.json': '{"functions": {\n"a": {"timeout": 1}}}' }, /^stormglass\.json:2:7: /u],
   [{ 'stormglass.json': '{"functions": {"a": {},\n "b": {}}}' }, /^stormglass\.json:2:2: .*b\.js/u],
+  [{ 'stormglass.json': '{"env": {},\n"env": {}}' }, /^stormglass\.json:2:1: .*"env", on line 1/u],
+  [
+    { 'dags/d.json': '{"nodes": [{"id": "a"},\n{"id": "b", "\\u0069d": "c"}]}' },
+    /^dags\/d\.json:2:13: .*"id", on line 2/u,
+  ],
 ])('%j is a mistake with a place', (files, message) => {
   expect(() => read(folderWith({ 'functions/a.js': F, ...files }))).toThrow(message);
+});
+
+test('different objects may have members of one name', () => {
+  const nodes = [
+    { id: 'a', arguments: { id: { id: 1 }, b: { id: [{}, { id: 2 }] } } },
+    { id: 'b' },
+  ];
+  const folder = folderWith({ 'functions/a.js': F, 'dags/d.json': JSON.stringify({ nodes }) });
+  expect(read(folder).dags).toEqual([{ name: 'd', nodes }]);
+});
+
+test.each([
+  ['../lib/rate', 'lib/rate.ts', 'lib/rate.js'],
+  ['../lib/rate.js', 'lib/rate.ts', 'lib/rate.js'],
+  ['../lib/rate', 'lib/rate/index.ts', 'lib/rate/index.js'],
+  ['../lib/view.js', 'lib/view.tsx', 'lib/view.js'],
+  ['../src/rate.mjs', 'src/rate.mts', 'src/rate.mjs'],
+  ['../src/rate.cjs', 'src/rate.cts', 'src/rate.cjs'],
+  ['@/rate', 'lib/rate.ts', 'lib/rate.js'],
+])('an import of %s is refused if it may mean %s or %s', (specifier, source, compiled) => {
+  const importing = (imported) =>
+    folderWith({
+      'functions/a.ts': `import '${imported}';\n${F}`,
+      'tsconfig.json': '{"compilerOptions": {"paths": {"@/*": ["./lib/*"]}}}',
+      [source]: '// new',
+      [compiled]: '// old',
+    });
+  expect(() => read(importing(specifier))).toThrow(`may mean ${source} or ${compiled}.`);
+  expect(sentFrom(importing(`../${source}`)).a.files).toEqual({ [`../${source}`]: '// new' });
 });
 
 test.each([

@@ -2,8 +2,8 @@
 // one in a comment. The server keeps only those that are imported, and so it is the one to refuse an import.
 import { isBuiltin } from 'node:module';
 import { posix } from 'node:path';
-import { failureOf } from '../base/command-failure.mjs';
-import { IMPORTED_EXTENSIONS, meaningsOf, packageNameOf } from './folder-layout.mjs';
+import { failureOf, unreadable } from '../base/command-failure.mjs';
+import { IMPORTED_EXTENSIONS, meaningsOf, packageNameOf, sourcesOf } from './folder-layout.mjs';
 import {
   InstalledPackages,
   isFromElsewhere,
@@ -176,14 +176,29 @@ export class FunctionImports {
     ) {
       const meanings = meaningsOf(way);
       for (const meaning of meanings) this.#add(meaning);
+      const meant = meanings.find((meaning) => this.files.has(meaning));
       if (specifier.endsWith('?raw')) this.#texts.add(meanings[0] ?? '');
-      if (
-        !mayLeadBack ||
-        !OUT_AND_BACK.test(way) ||
-        meanings.some((meaning) => this.files.has(meaning))
-      )
-        return;
+      else if (meant !== undefined) this.#refuseCompiled(meant, file, specifier);
+      if (!mayLeadBack || !OUT_AND_BACK.test(way) || meant !== undefined) return;
     }
+  }
+
+  /**
+   * TypeScript resolves an import to the source, and Node to a compiled file beside it, which may be outdated.
+   *
+   * @param {string} meant the file that the server would take
+   * @param {string} file the importing file
+   * @param {string} specifier
+   */
+  #refuseCompiled(meant, file, specifier) {
+    const path = this.pathOf(meant);
+    const source = sourcesOf(path).find((one) => this.#resolvers.reader.kindOf(one) === 'file');
+    if (source === undefined) return;
+    throw unreadable(
+      `The import of ${specifier} may mean ${source} or ${path}. Delete the one that is ` +
+        `outdated, or import ${posix.basename(source)} with its extension.`,
+      { file: this.pathOf(file) },
+    );
   }
 
   /**
@@ -204,7 +219,10 @@ export class FunctionImports {
     const meaning = 'specifier' in mapped ? this.#addPackage(path, mapped.specifier) : mapped;
     if ('refusal' in meaning) return void this.#refused.set(specifier, meaning.refusal);
     const key = 'path' in meaning ? pathFrom(reader, posix.dirname(this.#entry), meaning.path) : '';
-    if ('path' in meaning) this.#add(key);
+    if ('path' in meaning) {
+      this.#refuseCompiled(key, file, specifier);
+      this.#add(key);
+    }
     const alias = 'path' in meaning ? key.replace(/^(?!\.\.\/)/u, './') : meaning.specifier;
     if (alias !== specifier)
       this.#aliases.set(file, { ...this.#aliases.get(file), [specifier]: alias });
