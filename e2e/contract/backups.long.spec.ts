@@ -82,6 +82,8 @@ test('a backup of a running server comes back, and what it lacks is told apart',
   expect(await run(['restore', 'my backup'])).toEqual(succeeded(`${server.dataDir}/replaced-`));
   await server.start();
   expect((await api.http.get('/readyz')).body).toEqual({ status: 'ok' });
+  expect((await update(api, 'held')).body).toMatchObject({ type: 'on-hold' });
+  await api.http.send('DELETE', '/api/v1/holds/all');
   expect((await api.key('k')).value).toBe('kept');
   expect(await findRuns(api, {})).toEqual([kept.invocation]);
   expect(await useSecret(api)).toEqual(signed);
@@ -206,7 +208,7 @@ test('in backups under load every commit is whole, and every request counts once
   const counts = () => Promise.all(COUNTERS.map(async (key) => Number((await api.key(key)).value)));
   for (const { name, before, after } of backups) {
     await server.stop();
-    expect(await run(['restore', name])).toMatchObject({ code: 0 });
+    expect(await run(['restore', name, '--no-hold'])).toMatchObject({ code: 0 });
     await server.start();
     await expect.poll(async () => Math.min(...(await counts()))).toBeGreaterThanOrEqual(before);
     // Repeating every request adds exactly those that the backup lacks.
@@ -247,7 +249,7 @@ test('a backup has the spaces and the class, whether the server runs or was kill
 
   for (const name of ['killed', 'running']) {
     await server.stop();
-    expect(await run(['restore', name])).toMatchObject({ code: 0 });
+    expect(await run(['restore', name, '--no-hold'])).toMatchObject({ code: 0 });
     await server.start({ env: { STORMGLASS_TOKEN: token } });
     const get = (
       path: string,

@@ -7,7 +7,7 @@ import { ensureToolchain, projectRoot } from './toolchain.mjs';
 import { ensureStartable } from './workspace.mjs';
 
 const USAGE = `Usage: npm run backup -- FILE [--data-dir FOLDER]
-       npm run restore -- FILE [--data-dir FOLDER] [--hold]
+       npm run restore -- FILE [--data-dir FOLDER] [--no-hold]
 
 The data folder is that of npm start: --data-dir, else DATA_DIR, else .data in the checkout.`;
 

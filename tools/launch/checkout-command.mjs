@@ -6,7 +6,7 @@ import { projectRoot } from './toolchain.mjs';
  * Ends the process after a usage error, or after printing the usage.
  *
  * @template {{ kind: string, env: NodeJS.ProcessEnv }} Command
- * @param {(args: string[], env: NodeJS.ProcessEnv) => Command
+ * @param {(args: string[], env: NodeJS.ProcessEnv, usualDataDir: string) => Command
  *   | { kind: 'help' | 'version' }
  *   | { kind: 'usage-error', message: string }} read
  * @param {NodeJS.ProcessEnv} inherited
@@ -16,10 +16,11 @@ import { projectRoot } from './toolchain.mjs';
 export function readInCheckout(read, inherited, usage) {
   const typedIn = process.env['INIT_CWD'] ?? process.cwd();
   process.chdir(projectRoot);
-  const env = { ...inherited, DATA_DIR: folderOf(inherited['DATA_DIR'], '.data') };
+  const dataDir = folderOf(inherited['DATA_DIR'], '.data');
+  const env = inherited['DATA_DIR']?.trim() ? { ...inherited, DATA_DIR: dataDir } : inherited;
   // npm runs a script in the checkout. Paths on the command line start where the user typed them.
   process.chdir(typedIn);
-  const command = read(process.argv.slice(2), env);
+  const command = read(process.argv.slice(2), env, dataDir);
   process.chdir(projectRoot);
   const [taken] = optionsTakenByNpm(inherited);
   const ofNpm = taken && `npm treated '--${taken}' as its own option. Put -- before the options.`;

@@ -21,14 +21,14 @@ export const USAGE = `Usage: stormglass [class] [options]
        stormglass new|init|deploy|invoke|resume|logs|get|put|query|export|import …
        stormglass index|secret|host|api-key|move|hold|unhold|holds …
        stormglass races NAME [JSON] | FILE.json…
-       stormglass backup|restore FILE [--data-dir FOLDER] [--hold]
+       stormglass backup|restore FILE [--data-dir FOLDER] [--no-hold]
        stormglass cluster local|import|export …
        stormglass lesson check|grade|pack …
 
 Runs Stormglass and serves its studio until Ctrl-C.
 With \`class\` it listens to the network, and prints a link that makes you the owner.
 \`backup\` saves all data in FILE, even while a server runs; \`restore\` brings it back.
-With \`--hold\` the restored data runs and sends nothing until \`stormglass unhold --all\`.
+Restored data runs and sends nothing until \`stormglass unhold --all\`, unless you give \`--no-hold\`.
 
 ${optionLines('./stormglass-data')}
 The first start installs into ~/.cache/stormglass, or below XDG_CACHE_HOME.
@@ -96,11 +96,12 @@ export const optionsTakenByNpm = (env) =>
 /**
  * @param {string[]} args
  * @param {NodeJS.ProcessEnv} inherited
+ * @param {string} [usualDataDir] the folder if the user names none
  * @returns {{ kind: 'help' | 'version' }
  *   | { kind: 'usage-error', message: string }
- *   | { kind: 'serve', env: NodeJS.ProcessEnv }}
+ *   | { kind: 'serve', env: NodeJS.ProcessEnv, namesDataDir: boolean }}
  */
-export function readCommandLine(args, inherited) {
+export function readCommandLine(args, inherited, usualDataDir = 'stormglass-data') {
   const isClass = args[0] === 'class';
   let values;
   try {
@@ -123,28 +124,49 @@ export function readCommandLine(args, inherited) {
     if (value === '') return { kind: 'usage-error', message: `Option '--${option}' is empty` };
     if (typeof value === 'string') env[variable] = value;
   }
+  const namesDataDir = Boolean(env['DATA_DIR']?.trim());
   // The server runs in the cache folder, where no data may end up.
-  env['DATA_DIR'] = folderOf(env['DATA_DIR'], 'stormglass-data');
-  return { kind: 'serve', env };
+  env['DATA_DIR'] = folderOf(env['DATA_DIR'], usualDataDir);
+  return { kind: 'serve', env, namesDataDir };
 }
+
+/** @param {string} message */
+const usageError = (message) => /** @type {const} */ ({ kind: 'usage-error', message });
+
+/**
+ * Other commands in this shell go to `STORMGLASS_URL`, so its user would not expect local data to be meant.
+ *
+ * @param {string} command
+ * @param {{ env: NodeJS.ProcessEnv, namesDataDir: boolean }} read
+ */
+const ignoredUrlError = (command, { env, namesDataDir }) =>
+  namesDataDir || !env['STORMGLASS_URL']?.trim()
+    ? undefined
+    : usageError(
+        `STORMGLASS_URL names a server, but '${command}' works on local data. ` +
+          "Run it on that server's machine, and name the data folder with --data-dir",
+      );
 
 /**
  * Takes the options of the server, so that one line of them serves for all three.
  *
  * @param {string[]} args `backup` or `restore`, and what follows it
  * @param {NodeJS.ProcessEnv} inherited
+ * @param {string} [usualDataDir]
  * @returns {{ kind: 'help' | 'version' }
  *   | { kind: 'usage-error', message: string }
  *   | { kind: 'backup' | 'restore', file: string, env: NodeJS.ProcessEnv }}
  */
-export function readBackupCommandLine([verb, ...args], inherited) {
+export function readBackupCommandLine([verb, ...args], inherited, usualDataDir) {
   const kind = verb === 'restore' ? verb : 'backup';
   const { tokens } = parseArgs({ args, options, strict: false, tokens: true });
   const files = tokens.filter((token) => token.kind === 'positional');
   const others = args.filter((_, at) => !files.some(({ index }) => index === at));
-  const rest = kind === 'restore' ? others.filter((arg) => arg !== '--hold') : others;
-  const hold = rest.length < others.length && { HOLD: 'yes' };
-  const command = readCommandLine(rest, { ...inherited, ...hold });
+  const holds = kind === 'restore' ? others.filter((arg) => /^--(?:no-)?hold$/u.test(arg)) : [];
+  if (new Set(holds).size > 1) return usageError("Give either '--hold' or '--no-hold'");
+  const hold = kind === 'restore' && { HOLD: holds.includes('--no-hold') ? 'no' : 'yes' };
+  const rest = others.filter((arg) => !holds.includes(arg));
+  const command = readCommandLine(rest, { ...inherited, ...hold }, usualDataDir);
   if (command.kind !== 'serve') return command;
   const [file = '', ...more] = files.map(({ value }) => value);
   if (file === '' || file === '-')
@@ -154,7 +176,9 @@ export function readBackupCommandLine([verb, ...args], inherited) {
       kind: 'usage-error',
       message: `The ${kind} takes one file, so '${more[0]}' is one too many`,
     };
-  return { kind, file: resolve(withHome(file)), env: command.env };
+  return (
+    ignoredUrlError(kind, command) ?? { kind, file: resolve(withHome(file)), env: command.env }
+  );
 }
 
 /**
@@ -165,15 +189,13 @@ export function readBackupCommandLine([verb, ...args], inherited) {
  * @property {NodeJS.ProcessEnv} env
  */
 
-/** @param {string} message */
-const usageError = (message) => /** @type {const} */ ({ kind: 'usage-error', message });
-
 /**
  * @param {string[]} args what follows `cluster`
  * @param {NodeJS.ProcessEnv} inherited
+ * @param {string} [usualDataDir]
  * @returns {{ kind: 'help' | 'version' } | { kind: 'usage-error', message: string } | ClusterCommand}
  */
-export function readClusterCommandLine(args, inherited) {
+export function readClusterCommandLine(args, inherited, usualDataDir) {
   let parsed;
   try {
     const number = /** @type {const} */ ({ type: 'string' });
@@ -187,7 +209,7 @@ export function readClusterCommandLine(args, inherited) {
   const rest = Object.entries(others).map(([name, value]) =>
     typeof value === 'string' ? `--${name}=${value}` : `--${name}`,
   );
-  const command = readCommandLine(rest, inherited);
+  const command = readCommandLine(rest, inherited, usualDataDir);
   if (command.kind !== 'serve') return command;
   const [verb = '', ...folders] = parsed.positionals;
   if (verb === 'local') {
@@ -202,7 +224,8 @@ export function readClusterCommandLine(args, inherited) {
   const [folder = ''] = folders;
   if (folder === '' || folders.length > 1) return usageError(`The ${verb} needs one folder`);
   if (given.length > 0) return usageError(`Only 'cluster local' takes '--${given[0]?.[0]}'`);
-  return { kind: 'cluster', verb, argument: resolve(withHome(folder)), env: command.env };
+  const error = command.env['ENGINE'] ? undefined : ignoredUrlError(`cluster ${verb}`, command);
+  return error ?? { kind: 'cluster', verb, argument: resolve(withHome(folder)), env: command.env };
 }
 
 /**

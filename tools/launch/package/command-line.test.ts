@@ -7,6 +7,7 @@ test('an option overrides its variable, and other variables are passed on', () =
   const args = ['--port=0', '--host', '::1', '--workers', '3', '--data-dir', '/srv/data'];
   expect(readCommandLine(args, { PORT: '1', DATA_DIR: '/other', EXECUTORS: '4' })).toEqual({
     kind: 'serve',
+    namesDataDir: true,
     env: { PORT: '0', HOST: '::1', WORKERS: '3', DATA_DIR: '/srv/data', EXECUTORS: '4' },
   });
 });
@@ -54,9 +55,32 @@ test.each([
   [['restore', ''], 'name of a file'],
   [['backup', 'my', 'file'], "'file' is one too many"],
   [['backup', 'f', '--datadir', 'd'], '--datadir'],
+  [['backup', 'f', '--no-hold'], '--no-hold'],
+  [['restore', 'f', '--hold', '--no-hold'], 'either'],
 ])('%j is refused', (args, cause) => {
   const message = expect.stringContaining(cause);
   expect(readBackupCommandLine(args, {})).toEqual({ kind: 'usage-error', message });
+});
+
+test.each([
+  [[], 'yes'],
+  [['--hold'], 'yes'],
+  [['--no-hold'], 'no'],
+])('a restore with %j has HOLD=%s', (args, hold) => {
+  const command = readBackupCommandLine(['restore', 'f', ...args], { HOLD: 'no' });
+  expect(command).toHaveProperty('env.HOLD', hold);
+});
+
+test.each([
+  [readBackupCommandLine, ['backup', 'f']],
+  [readBackupCommandLine, ['restore', 'f']],
+  [readClusterCommandLine, ['import', 'f']],
+  [readClusterCommandLine, ['export', 'f']],
+])('%$: with STORMGLASS_URL, a command on local data needs its folder', (read, args) => {
+  const env = { STORMGLASS_URL: 'https://shop.example' };
+  expect(read(args, env)).toHaveProperty('message', expect.stringContaining('STORMGLASS_URL'));
+  expect(read([...args, '--data-dir', 'd'], env)).toHaveProperty('env.DATA_DIR', resolve('d'));
+  expect(read(args, { ...env, DATA_DIR: 'd' })).toHaveProperty('env.DATA_DIR', resolve('d'));
 });
 
 test.each([

@@ -12,9 +12,6 @@ import { withProgress } from './progress-line.ts';
 
 const ON_HOLD =
   'Every space is on hold. `stormglass holds` shows what is due, and `stormglass unhold --all` lets it continue.';
-const NOT_ON_HOLD =
-  'Warning: a server that starts on this data continues its runs and schedules, and sends ' +
-  'their requests again. For a drill, or to inspect the data first, restore with --hold.';
 
 function lockFolder(dataDir: string): DataLock {
   mkdirSync(dataDir, { recursive: true });
@@ -55,7 +52,7 @@ export async function restore(
   console.log(`${dataDir} now has the data of ${takenAt}.`);
   if (replaced !== undefined)
     console.log(`Its previous data is in ${replaced}. Delete that when you no longer need it.`);
-  console.log(startsOnHold ? ON_HOLD : NOT_ON_HOLD);
+  if (startsOnHold) console.log(ON_HOLD);
   const nodes = stores.length - 1;
   if (nodes !== storageNodes) console.log(`Start the server with STORAGE_NODES=${nodes}.`);
 }
