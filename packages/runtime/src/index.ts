@@ -49,7 +49,6 @@ export {
   attemptTagOf,
   keyedRequest,
   maskKeyedRequests,
-  findingKinds,
   NO_KEYED_REQUESTS,
   parseKeyedRequests,
   requestClaim,

@@ -47,7 +47,7 @@ type Cancelled = Map<InvocationId, InvocationId>;
 type Resume = NonNullable<SignalNote['resume']>;
 
 /** The reasons for which a resume puts its sender into *To do*. */
-export const missedResumeReasons = [
+const missedResumeReasons = [
   'several runs have this name',
   'no run with this name was in progress',
   'the run has no such wait',

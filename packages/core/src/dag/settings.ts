@@ -146,7 +146,7 @@ export function sortedSettingsOf<T extends AnySettings>(definition: T) {
 }
 
 /** Like {@link sortedSettingsOf}, without the settings that only state their default. */
-export const changedSettingsOf = (definition: AnySettings): AnySettings =>
+const changedSettingsOf = (definition: AnySettings): AnySettings =>
   Object.fromEntries(
     Object.entries(sortedSettingsOf(definition)).filter(
       ([name, value]) => value !== Reflect.get(DEFAULT_SETTINGS, name),
