@@ -47,19 +47,17 @@ type Cancelled = Map<InvocationId, InvocationId>;
 type Resume = NonNullable<SignalNote['resume']>;
 
 /** The reasons for which a resume puts its sender into *To do*. */
-const missedResumeReasons = [
-  'several runs have this name',
-  'no run with this name was in progress',
-  'the run has no such wait',
-  'the run had ended',
-  'the wait does not take this value',
-  'the run had left its loop',
-  'no round was waiting for an answer',
-  'the wait had timed out',
-  'the run was being cancelled',
-  'the run had passed the wait',
-] as const;
-type MissedResumeReason = (typeof missedResumeReasons)[number];
+type MissedResumeReason =
+  | 'several runs have this name'
+  | 'no run with this name was in progress'
+  | 'the run has no such wait'
+  | 'the run had ended'
+  | 'the wait does not take this value'
+  | 'the run had left its loop'
+  | 'no round was waiting for an answer'
+  | 'the wait had timed out'
+  | 'the run was being cancelled'
+  | 'the run had passed the wait';
 
 const NO_SUCH_RUN: Outcome = { missed: 'This space has no such run.' };
 
