@@ -241,6 +241,10 @@ function describeResults({ define, openStage }: Suite): void {
     ['({ e: new Error("x") })', 'The result at .e is an Error'],
     ['[new Date(NaN)]', 'The result at [0] is an Invalid Date'],
     ['/a/g', 'The result is a RegExp'],
+    [
+      '({ x: new (class Money { #cents = 5; get cents() { return this.#cents } })() })',
+      'The result at .x is an instance of Money without public fields',
+    ],
     ['new WeakMap()', 'The result is of the kind WeakMap'],
     ['[1].values()', 'The result is of the kind Array Iterator'],
     ['({ toJSON: () => ({ x: NaN }) })', 'What toJSON gives at .x is NaN'],
