@@ -24,15 +24,16 @@ interface Cloud {
   siblings<T = Cloud.Value>(key: string): Promise<T[]>;
   /**
    * The names of the keys with this prefix, in order: those in the store, with this session’s own
-   * writes. A page has 100 keys, or limit, at most 1,000. For the next page, pass the last key as
-   * after.
+   * writes. Without options it gives all, and throws beyond 10,000. For pages, state a limit of at
+   * most 1,000, and pass the last key as after.
    * @example await cloud.list('fruit:', { limit: 2 })
    */
   list(prefix?: string, options?: { after?: string, limit?: number }): Promise<string[]>;
   /**
    * Keys and their values in the order of an index, or of their names under a prefix. The where
    * option gives values for the leading fields, and gt, gte, lt or lte for the next field. Each row
-   * counts as a read. A page has 100 rows, or limit, at most 1,000, and a cursor if more follow.
+   * counts as a read. Without limit and cursor it gives all rows, and throws beyond 10,000 or 8 MB. A
+   * page has at most 1,000 rows, and a cursor if more follow.
    * @example await cloud.query({ prefix: 'log:', where: { $key: { gt: 'log:2026' } }, order: 'desc' })
    */
   query<T = Cloud.Value>(

@@ -11,6 +11,8 @@ export const keyBody = z.strictObject({
   value: z.unknown(),
   /** This version is deleted after so many milliseconds. */
   ttlMs: z.number().int().min(1).max(TTL_MS_MAX).optional(),
+  /** Without `ttlMs`, this version is deleted at this time. So a value that is written back keeps its expiry. */
+  expiresAt: z.iso.datetime({ offset: true }).optional(),
   // This field and those below are ignored, so that the body of a GET can be sent back in a PUT.
   key: z.string().optional(),
   siblings: z.array(z.unknown()).optional(),
@@ -19,7 +21,6 @@ export const keyBody = z.strictObject({
   dependencies: z.unknown().optional(),
   kind: z.string().optional(),
   shares: z.unknown().optional(),
-  expiresAt,
 });
 
 export const keyDetail = z.object({

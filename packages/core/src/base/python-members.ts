@@ -33,12 +33,12 @@ export const pythonCloudMembers = {
   },
   list: {
     name: 'list',
-    type: '(prefix: str = "", *, after: str | None = None, limit: int | None = None) -> list[str]',
+    type: '(prefix: str = "", *, after: str | None = ..., limit: int | None = None) -> list[str]',
     example: 'cloud.list("fruit:", limit=2)',
   },
   query: {
     name: 'query',
-    type: '(*, index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, order: str | None = None, limit: int | None = None, cursor: str | None = None) -> dict[str, Any]',
+    type: '(*, index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None, order: str | None = None, limit: int | None = None, cursor: str | None = ...) -> dict[str, Any]',
     example: 'cloud.query(prefix="log:", where={"$key": {"gt": "log:2026"}}, order="desc")["rows"]',
   },
   count: {

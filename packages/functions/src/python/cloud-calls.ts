@@ -3,7 +3,8 @@
  * languages have the same checks, limits and JSON text.
  */
 import type { CloudReply, CloudRequest } from '@stormglass/runtime';
-import { keepTtlOf, makeCloud } from '../javascript/bridge/cloud.ts';
+import { makeCloud } from '../javascript/bridge/cloud.ts';
+import { isOptions } from '../javascript/bridge/options.ts';
 import { decode } from '../javascript/bridge/decode.ts';
 import { connectHost, type HostCalls, type Operation } from '../javascript/bridge/host.ts';
 import { parseRequest } from '../javascript/calls/cloud-codec.ts';
@@ -76,11 +77,14 @@ export function requestOf(
   try {
     // `get` would take a list of keys.
     if (whole !== undefined && Array.isArray(given[0])) applied(cloud, 'delete', [given[0]]);
-    const value = applied(cloud, method, argumentsOf(cloud, method, given));
+    // The second half of an update is a put, which does not have this option.
+    const { keepTtl, ...ofPut } = whole === 'update' && isOptions(given[2]) ? given[2] : {};
+    const passed = keepTtl === undefined ? given : [given[0], given[1], ofPut];
+    const value = applied(cloud, method, argumentsOf(cloud, method, passed));
     if (value instanceof Promise) value.catch(() => undefined);
     const [request] = made;
-    const keepTtl = whole === 'update' ? keepTtlOf(given[2]) : undefined;
-    if (request?.type === 'put' && keepTtl !== undefined) return { ...request, keepTtl };
+    if (request?.type === 'put' && keepTtl !== undefined)
+      return { ...request, keepTtl: Boolean(keepTtl) };
     return request ?? { type: 'known', value };
   } catch (error) {
     if (whole !== undefined && error instanceof Error)

@@ -67,7 +67,8 @@ def main(cloud):
     return [{name: text(getattr(owner, name)) for name in dir(owner) if name[0] != "_"}
         for owner in (cloud, cloud.lattice)]`);
     const found = (await f.result()) as Record<string, string>[];
-    const plain = (text = ''): string => text.replaceAll(/['" ]|builtins\./gu, '');
+    const plain = (text = ''): string =>
+      text.replaceAll(/['" ]|builtins\./gu, '').replaceAll('Ellipsis', '...');
     for (const [at, [members, column]] of (
       [
         [cloudMembers, pythonCloudMembers],
@@ -166,6 +167,33 @@ def main(cloud):
     expect(await f.result({ code: 'cloud.invocation.started_at' }, { nominalStartMs: 1_000 })).toBe(
       '1970-01-01T00:00:01.000Z',
     );
+  });
+
+  test('lists and queries everything without a limit, or raises', async () => {
+    let stored = 0;
+    const namesAfter = (after = '', limit = 100) =>
+      Array.from({ length: stored }, (_, at) => `k${100_000 + at}`)
+        .filter((name) => name > after)
+        .slice(0, limit);
+    using f = start(evaluating(), {
+      answer: (request) => {
+        if (request.type === 'list') return values(...namesAfter(request.after, request.limit));
+        if (request.type !== 'query') return undefined;
+        const { cursor, limit } = JSON.parse(request.options);
+        const names = namesAfter(cursor ?? undefined, limit);
+        const next = namesAfter(names.at(-1)).length > 0 ? names.at(-1) : undefined;
+        return values({ rows: names.map((key) => ({ key })), cursor: next });
+      },
+    });
+    const [list, query] = ['len(cloud.list("k"%))', 'len(cloud.query(prefix="k"%)["rows"])'];
+    const count = (code: string, more = '') => f.result({ code: code.replace('%', more) });
+    stored = 10_000;
+    expect([await count(list), await count(query)]).toEqual([10_000, 10_000]);
+    stored = 10_001;
+    for (const code of [list, query]) await expect(count(code)).rejects.toThrow('State a limit');
+    expect([await count(list, ', after=None'), await count(query, ', cursor=None')]).toEqual([
+      100, 100,
+    ]);
   });
 
   test('raises a TypeError for misuse, in the words of Python', async () => {

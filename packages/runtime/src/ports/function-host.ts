@@ -86,8 +86,6 @@ type MethodRequest = RequestsWith<{
     readonly prefix: string;
     readonly after?: Key | undefined;
     readonly limit: number;
-    /** Set if the function did not specify a limit. */
-    readonly isDefaultLimit?: true;
   };
   /**
    * `query` and `count` carry the function's options as unchecked JSON. They are answered with one value, or

@@ -67,23 +67,23 @@ class Cloud:
         """
     def list(
         self, prefix: str = "", *,
-        after: str | None = None, limit: int | None = None
+        after: str | None = ..., limit: int | None = None
     ) -> builtins.list[str]:
         """The names of the keys with this prefix, in order: those in the store, with this session’s own
-        writes. A page has 100 keys, or limit, at most 1,000. For the next page, pass the last key as
-        after.
+        writes. Without options it gives all, and throws beyond 10,000. For pages, state a limit of
+        at most 1,000, and pass the last key as after.
 
         >>> cloud.list("fruit:", limit=2)
         """
     def query(
         self, *,
         index: str | None = None, prefix: str | None = None, where: dict[str, Any] | None = None,
-        order: str | None = None, limit: int | None = None, cursor: str | None = None
+        order: str | None = None, limit: int | None = None, cursor: str | None = ...
     ) -> dict[str, Any]:
         """Keys and their values in the order of an index, or of their names under a prefix. The where
         option gives values for the leading fields, and gt, gte, lt or lte for the next field. Each
-        row counts as a read. A page has 100 rows, or limit, at most 1,000, and a cursor if more
-        follow.
+        row counts as a read. Without limit and cursor it gives all rows, and throws beyond 10,000 or
+        8 MB. A page has at most 1,000 rows, and a cursor if more follow.
 
         >>> cloud.query(prefix="log:", where={"$key": {"gt": "log:2026"}}, order="desc")["rows"]
         """

@@ -150,12 +150,12 @@ async function readKey({ cluster }: ServerContext, key: Key, replica?: 'any'): P
 async function writeKey(
   context: ServerContext,
   input: EndpointInput,
-  { method, key, value, ttlMs }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
+  { method, key, ...write }: KeyWrite & { readonly method: 'PUT' | 'DELETE' },
 ): Promise<HttpAnswer> {
   const identity = requestIdentityOf(input, `${method} /api/v1/keys/${key}`);
   if (!identity.ok) return refuseFailure(identity.failure);
   const done = await context.cluster.gateway.write(
-    { key, value, ttlMs, precondition: preconditionOf(input) },
+    { key, ...write, precondition: preconditionOf(input) },
     identity.value,
   );
   if (!done.ok && done.failure.type === 'version-conflict') {
@@ -284,7 +284,7 @@ function putRoute(context: ServerContext): Endpoint {
     summary: 'Write a key',
     description:
       'When the request returns, the value is durable. With `ttlMs` this version is deleted ' +
-      `after that many milliseconds; a newer version is kept. ${ONCE}`,
+      `after that many milliseconds, or else at \`expiresAt\`; a newer version is kept. ${ONCE}`,
     headers: [idempotencyHeader, ...preconditionHeaders],
     body: keyBody,
     valuePath: ['value'],
@@ -301,14 +301,16 @@ function putRoute(context: ServerContext): Endpoint {
       const key = input.param('key');
       const refused = checkKey(key);
       if (refused !== undefined) return refused;
-      const { value, ttlMs } = body;
+      const { value, ttlMs, expiresAt } = body;
       if (value === undefined) {
         const message = 'expected {"value": …}, got no value. Use DELETE to delete a key.';
         const errors = [{ field: '/value', message }];
         return refuse(problemFor('invalid-request', `value: ${message}`, { errors }));
       }
       const text = typeof value === 'string' ? value : JSON.stringify(value);
-      return writeKey(context, input, { method: 'PUT', key, value: text, ttlMs });
+      const expiresAtMs =
+        ttlMs === undefined && expiresAt !== undefined ? Date.parse(expiresAt) : undefined;
+      return writeKey(context, input, { method: 'PUT', key, value: text, ttlMs, expiresAtMs });
     },
   });
 }

@@ -117,6 +117,35 @@ describe('indexes', () => {
   });
 });
 
+it('a value that is read and written back keeps its expiry', async () => {
+  await using shop = await makeShop();
+  const read = async () => (await shop.send('GET', '/keys/code')).json();
+  await shop.put('code', 1, 3_600_000);
+  const before = await read();
+  await shop.send('PUT', '/keys/code', { ...before, value: 2 });
+  expect(await read()).toMatchObject({ value: 2, expiresAt: before.expiresAt });
+  await shop.send('PUT', '/keys/code', { ...before, ttlMs: 7_200_000 });
+  expect(Date.parse((await read()).expiresAt)).toBeGreaterThan(Date.parse(before.expiresAt));
+  expect((await shop.put('code', 1, Date.now() + 1_000)).statusCode).toBe(400);
+});
+
+it.each(['lww', 'serializable'])(
+  'a function at %s gets all keys and rows if it states no limit',
+  async (consistency) => {
+    await using shop = await makeShop();
+    const data = Array.from({ length: 1_500 }, (_, at) => ({ key: `n:${at}`, value: 2 }));
+    await shop.send('POST', '/bundles', { stormglass: 2, data });
+    const source = `export default async (cloud) => {
+      await cloud.put('n:own', 1);
+      const { rows, cursor = null } = await cloud.query({ prefix: 'n:' });
+      return [(await cloud.list('n:')).length, rows.reduce((sum, { value }) => sum + value, 0), cursor];
+    }`;
+    await shop.send('PUT', '/functions/sum', { source });
+    const run = await shop.send('POST', '/functions/sum/invocations', { consistency });
+    expect(run.json().result).toEqual([1_501, 3_001, null]);
+  },
+);
+
 describe('a mistake in a query', () => {
   it('[QRY3] is an error that names it, over HTTP and in a function', async () => {
     await using shop = await makeShop();

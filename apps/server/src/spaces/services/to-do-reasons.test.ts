@@ -15,8 +15,6 @@ interface Program {
   /** The nodes that follow that node. */
   readonly next?: 'error edge' | 'error edge and wait' | 'question' | 'throw';
   readonly onFailure?: 'undo' | 'undoRequests';
-  /** The keys that exist below `item:`. */
-  readonly items?: number;
   /** The reason in To do. A failure trigger is notified of all but a question. */
   readonly reason?: string;
   /** The status of the run, as the failure trigger gets it. */
@@ -74,7 +72,6 @@ const PROGRAMS: Record<string, Program> = {
     status: 'succeeded',
   },
   'resumes an unknown id': { code: "await cloud.resume('i0', 'ask', 1)" },
-  'leaves a full page of keys unread': { code: "await cloud.list('item:')", items: 101 },
 };
 
 const fromFirst = (to: string, more = {}) => ({ from: 'first', to, ...more });
@@ -92,7 +89,7 @@ const SHAPES = {
 };
 
 test.each(Object.entries(PROGRAMS))('a run that %s', async (_, program) => {
-  const { code, next, onFailure, items = 0, reason, status } = program;
+  const { code, next, onFailure, reason, status } = program;
   const clock = new ManualClock(Date.now);
   await using app = await makeTestApp({ clock });
   const service = await startMockService(({ url = '' }, response) => {
@@ -121,7 +118,6 @@ test.each(Object.entries(PROGRAMS))('a run that %s', async (_, program) => {
     onFailure: onFailure && { function: onFailure },
   });
   await put('/triggers/page', { function: 'page', failure: {} });
-  for (let item = 0; item < items; item += 1) await put(`/keys/item:${item}`, { value: item });
   await call(
     `${await trigger('order', { rollbackOn4xx: true }, { dag: 'order' })}/order`,
     postJson({}),

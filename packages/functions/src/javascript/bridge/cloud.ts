@@ -17,12 +17,13 @@ import {
   readOne,
   sendRequest,
   writeLine,
-  writeText,
   startTime,
 } from './host.ts';
 import { lattice } from './lattice.ts';
 import { noteCloud, takeLine } from './lines.ts';
+import { ask, KEY_LENGTH_MAX, listKeys, query } from './listings.ts';
 import { operandOf } from './operand.ts';
+import { isCount, isOptions, type Options, optionsOf, refuseOptions } from './options.ts';
 import {
   Bytes,
   ErrorConstructor,
@@ -43,12 +44,8 @@ import {
 import { asThrown, withCode } from './refusal.ts';
 import { callChange, inAsyncContext, inTurn } from './updates.ts';
 
-/** In characters. Must equal `KEY_LENGTH_MAX` of core, which the bridge cannot import. */
-const KEY_LENGTH_MAX = 1024;
-
-/** Must equal `KEY_PAGE_SIZE_MAX` and `TTL_MS_MAX` of core. */
-const KEY_PAGE_SIZE_MAX = 1_000;
-const TTL_MS_MAX = 36_500 * 24 * 60 * 60 * 1_000;
+/** Must equal `TTL_MS_MAX` of core, which the bridge cannot import. */
+const TTL_MS_MAX = 30 * 365 * 24 * 60 * 60 * 1_000;
 
 /** Bounded because all keys of a get are arguments of one call into the host. */
 const KEYS_PER_GET_MAX = 10_000;
@@ -60,7 +57,6 @@ const RUN_ID_LENGTH_MAX = 100;
 /** These two must fit `runNameOf` of core. */
 const RUN_NAME_LENGTH_MAX = 200;
 const SAFE_INTEGER_MAX = 2 ** 53 - 1;
-const WARNINGS_MAX = 10;
 /** Bounded because all values of an invoke are arguments of one call into the host. */
 const VALUES_PER_INVOKE_MAX = 1_000;
 
@@ -138,7 +134,7 @@ function merge(
       'cloud.merge: a counter, set, map or maximum cannot expire. Only cloud.put takes ttlMs.',
     );
   }
-  warnOfOptions(slot, 'cloud.merge', options);
+  refuseOptions('cloud.merge', options);
   const operand = operandOf(value);
   if (operand === undefined) {
     throw new TypeErrorConstructor(
@@ -160,9 +156,7 @@ function merge(
 }
 
 function receive(slot: number, options: unknown): Promise<Message | undefined> {
-  warnOfOptions(slot, 'cloud.recv', options, 'timeoutMs');
-  const input = typeof options === 'object' && options !== null ? options : {};
-  const { timeoutMs } = input as { timeoutMs?: unknown };
+  const { timeoutMs } = optionsOf('cloud.recv', options, 'timeoutMs');
   if (timeoutMs !== undefined && !(typeof timeoutMs === 'number' && timeoutMs >= 0)) {
     throw new TypeErrorConstructor(
       'cloud.recv: timeoutMs must be a number of milliseconds, 0 or more.',
@@ -188,73 +182,11 @@ function send(slot: number, line: number, to: unknown, message: unknown): Promis
   );
 }
 
-/** Throws on any other option, so that a misspelt one is not silently without effect. */
-function optionsOf(call: string, options: unknown, first: string, second: string) {
-  const input = options ?? {};
-  const shape = `{ ${first}, ${second} }`;
-  if (typeof input !== 'object')
-    throw new TypeErrorConstructor(`${call}: the options must be an object, ${shape}.`);
-  const names = keysOf(input);
-  for (let index = 0; index < names.length; index += 1) {
-    const name = names[index];
-    if (name !== first && name !== second)
-      throw new TypeErrorConstructor(`${call} has no option ${toText(name)}; it takes ${shape}.`);
-  }
-  return input as Readonly<Record<string, unknown>>;
-}
-
-const isCount = (value: unknown, max: number): value is number =>
-  typeof value === 'number' && value >= 1 && value <= max && value % 1 === 0;
-
-/** The ignored options that the call `warnedSlot` has been warned about. */
-let warned = list<string>();
-let warnedSlot = -1;
-
-function warnOnce(slot: number, text: string): void {
-  if (warnedSlot !== slot) warned = list();
-  warnedSlot = slot;
-  if (warned.length >= WARNINGS_MAX) return;
-  for (let other = 0; other < warned.length; other += 1) if (warned[other] === text) return;
-  warned[warned.length] = text;
-  writeText(slot, 'warn', text);
-}
-
-/** A `Date` is told by its method, since the tests' kit and the Lab have several classes of it. */
-const isOptions = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !isArray(value) && !('getTime' in value);
-
-/**
- * Logs each option that a method does not have, once for a call. Throwing would break functions that
- * have always passed one.
- * @param known the method's option, if it has one. `cloud.update` also has `keepTtl`
- */
-function warnOfOptions(slot: number, call: string, options: unknown, known?: string): void {
-  if (!isOptions(options)) {
-    if (known !== undefined && (options ?? undefined) !== undefined)
-      warnOnce(slot, `${call} ignores its last argument, which is not an object, { ${known} }.`);
-    return;
-  }
-  const names = keysOf(options);
-  for (let index = 0; index < names.length; index += 1) {
-    const isUpdate = call === 'cloud.update';
-    if (names[index] === known || (isUpdate && names[index] === 'keepTtl')) continue;
-    const remedy =
-      known === undefined
-        ? 'It has no options.'
-        : isUpdate
-          ? 'Its options are keepTtl and ttlMs, in milliseconds.'
-          : `Its only option is ${known}${known === 'at' || known === 'failed' ? '' : ', in milliseconds'}.`;
-    warnOnce(slot, `${call} ignores the option ${toText(names[index])}. ${remedy}`);
-  }
-}
-
-function ttlOf(slot: number, call: string, options: unknown): number | undefined {
-  warnOfOptions(slot, call, options, 'ttlMs');
-  const hasTtl = typeof options === 'object' && options !== null && 'ttlMs' in options;
-  const ttlMs = hasTtl ? options.ttlMs : undefined;
+function ttlOf(call: string, { ttlMs }: Options): number | undefined {
   if (ttlMs === undefined || isCount(ttlMs, TTL_MS_MAX)) return ttlMs;
   throw new TypeErrorConstructor(
-    `${call}: ttlMs must be a whole number of milliseconds, from 1 to 100 years.`,
+    `${call}: ttlMs must be a whole number of milliseconds, from 1 to 30 years. It is a ` +
+      'duration, and not a time.',
   );
 }
 
@@ -266,7 +198,7 @@ function put(
   options: unknown,
 ): Promise<void> {
   checkKey('cloud.put', key);
-  const ttlMs = ttlOf(slot, 'cloud.put', options);
+  const ttlMs = ttlOf('cloud.put', optionsOf('cloud.put', options, 'ttlMs'));
   const text = encodeDefined('cloud.put', 'the value', value);
   return sendRequest(
     slot,
@@ -275,12 +207,6 @@ function put(
     readNothing,
     line,
   );
-}
-
-/** The option `keepTtl` of an update; `undefined` if it is not given. */
-export function keepTtlOf(options: unknown): boolean | undefined {
-  const given = isOptions(options) && 'keepTtl' in options ? options.keepTtl : undefined;
-  return given === undefined ? undefined : !!given;
 }
 
 type Change = Parameters<typeof callChange>[1];
@@ -298,9 +224,9 @@ function update(
       'cloud.update: the second argument must be a function from the old value to the new one.',
     );
   }
-  const ttlMs = ttlOf(slot, 'cloud.update', options);
-  const keepTtl = keepTtlOf(options);
-  const keeps = keepTtl === undefined ? undefined : toText(keepTtl);
+  const given = optionsOf('cloud.update', options, 'ttlMs', 'keepTtl');
+  const ttlMs = ttlOf('cloud.update', given);
+  const keeps = given['keepTtl'] === undefined ? undefined : toText(!!given['keepTtl']);
   const bound = inAsyncContext(change as Change);
   return inTurn(slot, key, async () => {
     const before = await sendRequest(slot, 'get-validated', texts(key), readOne, line);
@@ -319,7 +245,7 @@ function putIfAbsent(
   options: unknown,
 ): Promise<boolean> {
   checkKey('cloud.putIfAbsent', key);
-  const ttlMs = ttlOf(slot, 'cloud.putIfAbsent', options);
+  const ttlMs = ttlOf('cloud.putIfAbsent', optionsOf('cloud.putIfAbsent', options, 'ttlMs'));
   const text = encodeDefined('cloud.putIfAbsent', 'the value', value);
   return inTurn(slot, key, async () => {
     if ((await sendRequest(slot, 'get-validated', texts(key), readOne, line)) !== undefined)
@@ -327,67 +253,6 @@ function putIfAbsent(
     await sendRequest(slot, 'put-validated', [key, text, ttlMs], readNothing, line);
     return true;
   });
-}
-
-function checkBound(subject: string, text: unknown): asserts text is string {
-  if (typeof text === 'string' && text.length <= KEY_LENGTH_MAX && isWellFormed(text)) return;
-  throw new TypeErrorConstructor(
-    `cloud.list: ${subject} must be a well-formed string of at most ` +
-      `${toText(KEY_LENGTH_MAX)} characters.`,
-  );
-}
-
-function listKeys(
-  slot: number,
-  line: number,
-  prefix: unknown,
-  options: unknown,
-): Promise<unknown[]> {
-  checkBound('the prefix', prefix);
-  const { after, limit } = optionsOf('cloud.list', options, 'after', 'limit');
-  const start = after ?? '';
-  checkBound('after', start);
-  if (limit !== undefined && !isCount(limit, KEY_PAGE_SIZE_MAX)) {
-    throw new TypeErrorConstructor(
-      `cloud.list: limit must be a whole number from 1 to ${toText(KEY_PAGE_SIZE_MAX)}.`,
-    );
-  }
-  return sendRequest(slot, 'list', [prefix, start, limit], readAll, line);
-}
-
-/** JSON would drop an `undefined`, and the query would then find more than was meant. */
-function checkDefined(place: string, value: unknown, depth: number): void {
-  if (value === undefined)
-    throw new TypeErrorConstructor(`${place} is undefined; leave it out, or use null.`);
-  if (depth <= 0 || !isOptions(value)) return;
-  const names = keysOf(value);
-  for (let index = 0; index < names.length; index += 1) {
-    const name = names[index] ?? '';
-    checkDefined(`${place}.${name}`, (value as Readonly<Record<string, unknown>>)[name], depth - 1);
-  }
-}
-
-/** The executor checks the rest, since only storage knows the index. */
-function query(
-  slot: number,
-  line: number,
-  method: 'query' | 'count',
-  options: unknown,
-): Promise<unknown> {
-  const where = isOptions(options) && 'where' in options ? options.where : undefined;
-  checkDefined(`cloud.${method}: where`, where ?? null, 2);
-  const text = encode(`cloud.${method}: the ${method}`, options) ?? 'null';
-  const callSite = new TypeErrorConstructor();
-  return sendRequest(
-    slot,
-    method,
-    texts(text),
-    (tag, reply) => {
-      if (tag === 'misused') throw asThrown(callSite, 'TypeError', reply[0] ?? '');
-      return readOne(tag, reply);
-    },
-    line,
-  );
 }
 
 function get(slot: number, line: number, keys: unknown): Promise<unknown> {
@@ -462,9 +327,7 @@ function startRun(slot: number, name: unknown, given: unknown, options: unknown)
       'cloud.start: the third argument must be an object, { at }, with a time as ' +
         'toISOString() gives it.',
     );
-  warnOfOptions(slot, 'cloud.start', options, 'at');
-  const hasAt = typeof options === 'object' && options !== null && 'at' in options;
-  const at = hasAt ? options.at : undefined;
+  const { at } = optionsOf('cloud.start', options, 'at');
   if (at !== undefined && (typeof at !== 'string' || at === ''))
     throw new TypeErrorConstructor(
       'cloud.start: at must be a time in ISO 8601, as toISOString() gives it.',
@@ -486,7 +349,7 @@ function runOf(call: string, run: unknown): readonly [string, string] {
   const { dag } = run;
   if (typeof dag !== 'string' || dag === '' || dag.length > NAME_LENGTH_MAX)
     throw new TypeErrorConstructor(`${call}: dag must be the name of a DAG.`);
-  const name = 'name' in run ? run.name : undefined;
+  const { name } = run;
   if (typeof name === 'number' && name <= SAFE_INTEGER_MAX && name >= -SAFE_INTEGER_MAX)
     return [toText(name), dag];
   if (typeof name === 'string' && name !== '' && name.length <= RUN_NAME_LENGTH_MAX)
@@ -510,8 +373,8 @@ function resume(slot: number, id: unknown, node: unknown, value: unknown): Promi
 function cancel(slot: number, id: unknown, options: unknown): Promise<unknown> {
   const run = runOf('cloud.cancel', id);
   // `ids.map(cloud.cancel)` passes an index.
-  if (isOptions(options)) warnOfOptions(slot, 'cloud.cancel', options, 'failed');
-  const takesFailed = isOptions(options) && 'failed' in options && options.failed === true;
+  const takesFailed =
+    isOptions(options) && optionsOf('cloud.cancel', options, 'failed')['failed'] === true;
   return sendRequest(
     slot,
     'cancel',
@@ -629,13 +492,13 @@ export function makeCloud(
     lattice,
     get: (keys: unknown, options?: unknown) => {
       const line = takeLine(ownGet);
-      warnOfOptions(slot, 'cloud.get', options);
+      refuseOptions('cloud.get', options);
       return get(slot, line, keys);
     },
     siblings: (key: unknown, options?: unknown) => {
       const line = takeLine(ownSiblings);
       checkKey('cloud.siblings', key);
-      warnOfOptions(slot, 'cloud.siblings', options);
+      refuseOptions('cloud.siblings', options);
       return sendRequest(
         slot,
         isWithPrevious(slot) ? 'siblings-too' : 'siblings',
@@ -646,8 +509,8 @@ export function makeCloud(
     },
     list: (prefix: unknown = '', options?: unknown) =>
       listKeys(slot, takeLine(ownList), prefix, options),
-    query: (options: unknown) => query(slot, takeLine(ownQuery), 'query', options),
-    count: (options: unknown) => query(slot, takeLine(ownCount), 'count', options),
+    query: (options: unknown) => query(slot, takeLine(ownQuery), options),
+    count: (options: unknown) => ask(slot, takeLine(ownCount), 'count', options),
     put: (key: unknown, value: unknown, options?: unknown) =>
       put(slot, takeLine(ownPut), key, value, options),
     update: (key: unknown, change: unknown, options?: unknown) =>
@@ -657,47 +520,47 @@ export function makeCloud(
     expiresAt: (key: unknown, options?: unknown) => {
       const line = takeLine(ownExpiresAt);
       checkKey('cloud.expiresAt', key);
-      warnOfOptions(slot, 'cloud.expiresAt', options);
+      refuseOptions('cloud.expiresAt', options);
       return sendRequest(slot, 'get-expiry', texts(key), readOne, line);
     },
     delete: (key: unknown, options?: unknown) => {
       const line = takeLine(ownDelete);
       checkKey('cloud.delete', key);
-      warnOfOptions(slot, 'cloud.delete', options);
+      refuseOptions('cloud.delete', options);
       return sendRequest(slot, 'delete', texts(key), readNothing, line);
     },
     merge: (key: unknown, value: unknown, options?: unknown) =>
       merge(slot, takeLine(ownMerge), key, value, options),
     flush: (options?: unknown) => {
-      warnOfOptions(slot, 'cloud.flush', options);
+      refuseOptions('cloud.flush', options);
       return sendRequest(slot, 'flush', texts(), readNothing);
     },
     commit: (options?: unknown) => {
       const line = takeLine(ownCommit);
-      warnOfOptions(slot, 'cloud.commit', options);
+      refuseOptions('cloud.commit', options);
       return askOrThrow(slot, 'commit', texts(), line);
     },
     invoke: (name: unknown, values: unknown = {}, options?: unknown) => {
-      warnOfOptions(slot, 'cloud.invoke', options);
+      refuseOptions('cloud.invoke', options);
       return invoke(slot, name, values);
     },
     start: (name: unknown, values: unknown = {}, options?: unknown) =>
       startRun(slot, name, values, options),
     send: (to: unknown, message: unknown, options?: unknown) => {
       const line = takeLine(ownSend);
-      warnOfOptions(slot, 'cloud.send', options);
+      refuseOptions('cloud.send', options);
       return send(slot, line, to, message);
     },
     recv: (options: unknown) => receive(slot, options),
     sleep: (delayMs: unknown, options?: unknown) => {
-      warnOfOptions(slot, 'cloud.sleep', options);
+      refuseOptions('cloud.sleep', options);
       return sleep(slot, delayMs);
     },
     resume: (run: unknown, node: unknown, value?: unknown) => resume(slot, run, node, value),
     cancel: (run: unknown, options?: unknown) => cancel(slot, run, options),
     resumeUrl: (node: unknown) => resumeUrl(slot, node),
     watch: (keys: unknown, options?: unknown) => {
-      warnOfOptions(slot, 'cloud.watch', options);
+      refuseOptions('cloud.watch', options);
       return watch(slot, keys);
     },
     // Most calls never ask for it.

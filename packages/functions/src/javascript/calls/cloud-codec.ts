@@ -116,7 +116,6 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
         prefix: asText(values[0]),
         after: values[1] === '' ? undefined : asText(values[1]),
         limit: asNumber(values[2] ?? KEY_PAGE_SIZE_DEFAULT),
-        ...((values[2] ?? undefined) === undefined && { isDefaultLimit: true }),
       };
     case 'query':
     case 'count':

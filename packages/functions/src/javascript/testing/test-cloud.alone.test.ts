@@ -1,4 +1,5 @@
 import { createHmac } from 'node:crypto';
+import { runInNewContext } from 'node:vm';
 import { afterEach, expect, test, vi } from 'vitest';
 import { makeCloud } from '../bridge/cloud.ts';
 import { testCloud } from './test-cloud.ts';
@@ -135,17 +136,57 @@ test('[NOTE8] an update keeps an expiry unless it is told to drop it', async () 
   expect(lines).toEqual([]);
 });
 
-test('an option that a method lacks is logged once, and the call continues', async () => {
-  const lines: string[] = [];
-  const cloud = testCloud({ log: (level, text) => lines.push(`${level} ${text}`) });
-  for (const options of [{ ttl: 60 }, { ttl: 60 }, { ttlMs: 500 }, 60, ['a']])
-    await cloud.put('k', 1, options);
-  expect(await cloud.get('k', { type: 'json' })).toBe(1);
-  expect(lines).toEqual([
-    'warn cloud.put ignores the option ttl. Its only option is ttlMs, in milliseconds.',
-    'warn cloud.put ignores its last argument, which is not an object, { ttlMs }.',
-    'warn cloud.get ignores the option type. It has no options.',
-  ]);
+test.each([
+  [(cloud) => cloud.put('k', 1, { ttl: 60 }), 'cloud.put has no option ttl; it takes { ttlMs }.'],
+  [(cloud) => cloud.put('k', 1, 60), 'cloud.put: the options must be an object, { ttlMs }.'],
+  [(cloud) => cloud.put('k', 1, new Date()), 'must be an object'],
+  [(cloud) => cloud.put('k', 1, { ttlMs: Date.now() + 1_000 }), 'a duration, and not a time'],
+  [(cloud) => cloud.putIfAbsent('k', 1, { keepTtl: true }), 'has no option keepTtl'],
+  [(cloud) => cloud.update('k', () => 1, { ex: 1 }), 'it takes { ttlMs, keepTtl }.'],
+  [(cloud) => cloud.start('f', {}, { delayMs: 1 }), 'has no option delayMs; it takes { at }.'],
+  [(cloud) => cloud.recv({ timeout: 1 }), 'has no option timeout'],
+  [(cloud) => cloud.get('k', { type: 'json' }), 'cloud.get has no option type'],
+])('%s throws instead of ignoring the option', async (call, message) => {
+  const cloud = testCloud();
+  expect(() => call(cloud)).toThrow(message);
+  expect(await Promise.all(['k'].map(cloud.get))).toEqual([undefined]);
+});
+
+test('an instance is stored if JSON can see its content, and refused if not', async () => {
+  const cloud = testCloud();
+  class Money {
+    #cents = 5;
+    get cents() {
+      return this.#cents;
+    }
+  }
+  class Price extends Money {
+    toJSON() {
+      return this.cents;
+    }
+  }
+  class Item {
+    name = 'tea';
+  }
+  expect(() => cloud.put('k', [new Money()])).toThrow(/\[0\] is an instance of Money.*toJSON/u);
+  await cloud.put('k', [new Price(), new Item(), {}, Object.create(null), runInNewContext('({})')]);
+  expect(await cloud.get('k')).toEqual([5, { name: 'tea' }, {}, {}, {}]);
+});
+
+test('a list or a query without a limit throws beyond 10,000 keys or 8 MB, unless it pages', async () => {
+  const names = Array.from({ length: 10_000 }, (_, at) => `k${100_000 + at}`);
+  const cloud = testCloud({ keys: Object.fromEntries(names.map((name) => [name, 1])) });
+  expect(await cloud.list('k')).toEqual(names);
+  expect(await cloud.query({ prefix: 'k' })).toEqual({
+    rows: names.map((key) => ({ key, value: 1 })),
+  });
+  await cloud.put('k', 1);
+  await expect(cloud.list('k')).rejects.toThrow('more than 10,000 keys. State a limit');
+  await expect(cloud.query({ prefix: 'k' })).rejects.toThrow('State a limit');
+  expect(await cloud.list('k', { after: undefined })).toHaveLength(100);
+  expect((await cloud.query({ prefix: 'k', cursor: undefined })).rows).toHaveLength(100);
+  for (const name of 'abc') await cloud.put(`large:${name}`, 'x'.repeat(5_000_000));
+  await expect(cloud.query({ prefix: 'large:' })).rejects.toThrow('8 MB');
 });
 
 test('[FETCH8] a call has one key in every attempt, retry and retried run, and it alone', () => {

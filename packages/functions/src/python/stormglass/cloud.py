@@ -18,6 +18,13 @@ __all__ = ["Cloud", "CloudError", "Invocation", "Lattice", "Lattices", "Message"
 
 _Result = TypeVar("_Result")
 
+# A call that names `after` or `cursor` is paging, even if the value is None.
+_UNNAMED: Any = ...
+# A list or a query without a limit gives everything or raises, as in listings.ts.
+_PAGE_SIZE_MAX = 1_000
+_WHOLE_KEYS_MAX = 10_000
+_WHOLE_LENGTH_MAX = 8 * 1024 * 1024
+
 
 class Message(NamedTuple):
     sender: str
@@ -110,9 +117,23 @@ class Cloud:
         return self._all("siblings", key)
 
     def list(
-        self, prefix: str = "", *, after: str | None = None, limit: int | None = None
+        self, prefix: str = "", *, after: str | None = _UNNAMED, limit: int | None = None
     ) -> builtins.list[str]:
-        return self._all("list", prefix, _given(after=after, limit=limit))
+        if after is not _UNNAMED:
+            return self._all("list", prefix, {"after": after, **_given(limit=limit)})
+        if limit is not None:
+            return self._all("list", prefix, {"limit": limit})
+        page = self.list(prefix, limit=_PAGE_SIZE_MAX)
+        keys = [*page]
+        while len(page) == _PAGE_SIZE_MAX:
+            page = self.list(prefix, after=page[-1], limit=_PAGE_SIZE_MAX)
+            keys += page
+            if len(keys) > _WHOLE_KEYS_MAX:
+                raise ValueError(
+                    "cloud.list found more than 10,000 keys. "
+                    "State a limit, and pass the last key as after for the next page."
+                )
+        return keys
 
     def query(
         self,
@@ -122,10 +143,26 @@ class Cloud:
         where: dict[str, Any] | None = None,
         order: str | None = None,
         limit: int | None = None,
-        cursor: str | None = None,
+        cursor: str | None = _UNNAMED,
     ) -> dict[str, Any]:
-        options = _given(index=index, prefix=prefix, where=where, order=order, limit=limit, cursor=cursor)
-        return self._one("query", options)
+        options = _given(index=index, prefix=prefix, where=where, order=order, limit=limit)
+        if cursor is not _UNNAMED:
+            return self._one("query", {**options, "cursor": cursor})
+        if limit is not None:
+            return self._one("query", options)
+        options["limit"] = _PAGE_SIZE_MAX
+        page = self._one("query", options)
+        rows, length = [*page["rows"]], 0
+        while "cursor" in page:
+            length += len(repr(page["rows"]))
+            if len(rows) >= _WHOLE_KEYS_MAX or length >= _WHOLE_LENGTH_MAX:
+                raise ValueError(
+                    "cloud.query found more than 10,000 rows or 8 MB. "
+                    "State a limit, and pass the cursor for the next page."
+                )
+            page = self._one("query", {**options, "cursor": page["cursor"]})
+            rows += page["rows"]
+        return {"rows": rows}
 
     def count(
         self,

@@ -24,7 +24,6 @@ import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
-import { receiptOfFullPage, receiptOfLastPage } from '../../protocol/values/page-receipts.ts';
 import type { FoundPositions } from '../../protocol/values/query.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import type { Flushes } from './flushes.ts';
@@ -78,22 +77,6 @@ export function replyOfQuery({ method }: QueryPlan, answer: QueryAnswer): CloudR
 
 const ownWritesOf = ({ session }: Call): ReadonlyMap<Key, Capsule> =>
   new Map(session.writes.entries().map(([key, capsule]) => [localName(key), capsule]));
-
-/**
- * Records the receipts that let the scheduler warn about a key listing that the run did not read to the end.
- */
-export function notePage(
-  call: Call,
-  { prefix, limit, isDefaultLimit }: Extract<QueryRequest, { type: 'list' }>,
-  count: number,
-): void {
-  if (!call.local.trace) return;
-  const has = (receipt: string): boolean =>
-    call.session.receipts?.has(receipt) === true || call.receipts?.includes(receipt) === true;
-  const [full, last] = [receiptOfFullPage(prefix), receiptOfLastPage(prefix)];
-  const receipt = isDefaultLimit === true && count === limit ? full : last;
-  if (!has(receipt) && (receipt === full || has(full))) (call.receipts ??= []).push(receipt);
-}
 
 export class CallQueries {
   readonly #options: CallQueriesOptions;
@@ -165,7 +148,6 @@ export class CallQueries {
       const range = { ...answer.range, space: call.local.space ?? MAIN_SPACE, index: found.index };
       call.session = recordRange(call.session, range, found.version);
     }
-    if (asking.request.type === 'list') notePage(call, asking.request, answer.rows.length);
     this.#trace(asking, answer);
     reply(replyOfQuery(plan, answer));
   }

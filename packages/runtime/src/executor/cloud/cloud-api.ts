@@ -60,7 +60,7 @@ import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from '../attempt/put-pipeline.ts';
 import { qualifyRequest } from '../attempt/space-requests.ts';
-import { CallQueries, notePage, type QueryRequest } from './call-queries.ts';
+import { CallQueries, type QueryRequest } from './call-queries.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import { hideExpired } from '../../time/hide-expired.ts';
 
@@ -598,7 +598,6 @@ export class CloudApi {
         cancels.delete(cancel);
         if (listed.ok) {
           const keys = listed.value;
-          notePage(call, request, keys.length);
           call.traceBudget?.listed({
             prefix,
             after,

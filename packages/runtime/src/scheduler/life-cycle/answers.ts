@@ -33,7 +33,6 @@ import {
 import { dropsWrites } from './error-responses.ts';
 import { keptFamily } from '../../protocol/values/family-keys.ts';
 import { NO_KEYED_REQUESTS } from '../../protocol/values/keyed-requests.ts';
-import { isPageReceipt } from '../../protocol/values/page-receipts.ts';
 import { keptRequestLog, withSegmentRequests } from '../../protocol/values/request-log.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 
@@ -191,7 +190,7 @@ export class Answers {
 
   #receiptsOf(invocation: Invocation, committed: Session | undefined): string[] | undefined {
     if (judgeTermsOf(invocation) === undefined) return undefined;
-    return [...(committed?.receipts?.keys() ?? [])].filter((receipt) => !isPageReceipt(receipt));
+    return [...(committed?.receipts?.keys() ?? [])];
   }
 
   #answerOf(

@@ -99,7 +99,6 @@ import { type AdmissionOptions, entryOf, overloaded, refuse } from './admission.
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
 import { warnOfDrop } from './error-responses.ts';
-import { unreadPageWarnings } from './run-warnings.ts';
 import { type Gate, isExternalEffect } from './gate.ts';
 import { type Judgement, judgeTimeout, type Occasion } from './judge-timeout.ts';
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
@@ -636,7 +635,6 @@ export class Invocations {
 
   #endBy(way: CommitWay, invocation: Invocation, session: Session): void {
     const { commits, rendezvous } = this.#parts;
-    for (const warning of unreadPageWarnings(invocation, session)) this.#ports.events.emit(warning);
     if (way.type === 'commit') commits.take(invocation, session);
     else if (way.type === 'lock')
       this.gate.lockForCommit(invocation, session, () => commits.take(invocation, session));

@@ -174,5 +174,5 @@ const PLAIN_NAME = /^( +)"([$a-z][$\w]*)":/gimu;
 
 export function codeOf(view: TableView): string {
   const options = JSON.stringify(queryOf(view), undefined, 2).replaceAll(PLAIN_NAME, '$1$2:');
-  return `const { rows, cursor } = await cloud.query(${options});`;
+  return `const { rows } = await cloud.query(${options});`;
 }
