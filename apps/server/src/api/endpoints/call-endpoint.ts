@@ -92,8 +92,10 @@ function partsOf(
     headers: lazily(() => {
       const headers = headersForFunction(request.headers, isCredential);
       replaceSecrets(headers, services.secrets);
-      if (route.trigger.publicAddress === true)
-        setPublicAddress(headers, statedUrl ?? String(request.headers[ADDRESS_HEADER]));
+      // During a rolling upgrade, an old machine forwards a request without the header.
+      const address = statedUrl ?? request.headers[ADDRESS_HEADER];
+      if (route.trigger.publicAddress === true && typeof address === 'string')
+        setPublicAddress(headers, address);
       if (prefix !== '')
         headers.set('x-forwarded-prefix', (headers.get('x-forwarded-prefix') ?? '') + prefix);
       return headers;

@@ -10,6 +10,12 @@ const forwarded = {
 
 test.each([
   [forwarded, true, [], 'https://hooks.example/shop'],
+  [
+    { 'x-forwarded-host': 'other.example, hooks.example', 'x-forwarded-prefix': '/other, /shop' },
+    true,
+    [],
+    'http://hooks.example/shop',
+  ],
   [forwarded, false, [], undefined],
   [forwarded, false, ['hooks.example'], 'https://hooks.example'],
   [forwarded, false, ['inner'], 'https://inner:4601'],

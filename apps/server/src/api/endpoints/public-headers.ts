@@ -16,14 +16,20 @@ interface Trust {
   readonly hostNames: readonly string[];
 }
 
+/** A proxy that appends to a header keeps the caller's entries in front of its own. */
+const lastOf = (header: string | string[] | undefined): string | undefined =>
+  header === undefined ? undefined : String(header).split(',').at(-1);
+
 /** The address that a request names, or `undefined` if only its caller vouches for it. */
 export function trustedAddressOf(
   headers: IncomingHttpHeaders,
   { isFromProxy, hostNames }: Trust,
 ): string | undefined {
   const direct = { host: headers.host, 'x-forwarded-proto': headers['x-forwarded-proto'] };
-  const forwarded = publicOriginOf({ ...direct, 'x-forwarded-host': headers['x-forwarded-host'] });
-  if (isFromProxy) return forwarded + prefixOf(headers);
+  const host = lastOf(headers['x-forwarded-host']);
+  const forwarded = publicOriginOf({ ...direct, 'x-forwarded-host': host });
+  if (isFromProxy)
+    return forwarded + prefixOf({ 'x-forwarded-prefix': lastOf(headers['x-forwarded-prefix']) });
   return [forwarded, publicOriginOf(direct)].find((origin) =>
     hostNames.includes(new URL(origin).hostname),
   );
