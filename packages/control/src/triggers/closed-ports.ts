@@ -41,7 +41,9 @@ function findNeed(planned: PlannedNode, port: string): Need {
   // A handler's event is the request, so it always comes from the caller, even if the parameter is optional.
   const lacksValue =
     parameterOf(planned, port)?.required === true || eventFunctionOf(planned, port) !== undefined;
-  return { hasValue: !lacksValue, lacksValue, isSetByDag: false };
+  // A stored block with a port for each value may send a secret, so its empty headers are no input either.
+  const isSetByDag = !lacksValue && isBlockPort(planned, 'templates');
+  return { hasValue: !lacksValue, lacksValue, isSetByDag };
 }
 
 /** Cached, because many nodes may run the same sub-DAG and every request needs this. */
@@ -77,9 +79,10 @@ export function withClosedPorts(all: OpenPorts, path: string, opened: OpenedPort
   if (all.target.kind !== 'dag') return all;
   const isClosed = (port: Port): boolean =>
     port.fixed === undefined &&
-    needOf(port.planned, port.name).hasValue &&
-    !isOfEndpoint(port, path) &&
-    !isOpened(port, opened);
+    (isBlockPort(port.planned, port.name) ||
+      (needOf(port.planned, port.name).hasValue &&
+        !isOfEndpoint(port, path) &&
+        !isOpened(port, opened)));
   return {
     ...all,
     ports: all.ports.map((port) => (isClosed(port) ? { ...port, isClosed: true } : port)),

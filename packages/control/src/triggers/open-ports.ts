@@ -13,7 +13,7 @@ import {
   type FunctionDefinition,
   hasDefault,
   invocationLevel,
-  isBlockPort,
+  isBlockForm,
   type NodeId,
   planDag,
   plannedFunction,
@@ -86,7 +86,7 @@ export function openPortsOf(
         required: required && !hasDefault(planned.node, name),
         eventOf: eventFunctionOf(planned, name),
         fixed,
-        ...(fixed === undefined && isBlockPort(planned, name) && { isClosed: true }),
+        ...(fixed === undefined && isBlockForm(planned, name) && { isClosed: true }),
       });
     }
   }

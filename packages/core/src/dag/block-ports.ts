@@ -30,20 +30,28 @@ function isBlockParameter(parameters: readonly Parameter[], port: string): boole
   return ports !== undefined && has(ports[0]) && has(ports.at(-1));
 }
 
-/** Whether a node's port belongs to a block, or leads to such a port inside a sub-DAG. */
+/** The other ports of a block take data, which cannot name a secret. */
+const FORMS = ['form', 'templates'];
+
+/**
+ * Whether a node's port belongs to a block. One value fills all ports of its name inside a sub-DAG, so there
+ * a form among them decides, but a port for data counts only if no other function needs the value.
+ */
 export function isBlockPort({ node, parameters, subDag }: PlannedNode, port: string): boolean {
   if (!FORM_PORTS.includes(port) && !TEMPLATE_PORTS.includes(port)) return false;
-  if (subDag !== undefined)
-    return subDag.ports.some(({ node: id, name }) => {
-      const inner = name === port ? subDag.plan.get(id) : undefined;
-      return inner !== undefined && isBlockPort(inner, port);
+  if (subDag !== undefined) {
+    const inner = subDag.ports.flatMap(({ node: id, name }) => {
+      const planned = name === port ? subDag.plan.get(id) : undefined;
+      return planned === undefined ? [] : isBlockPort(planned, port);
     });
+    return inner.includes(true) && (FORMS.includes(port) || !inner.includes(false));
+  }
   const isOfStart = port === 'form' && START_FUNCTION.test(node.function ?? '');
   return isOfStart || isBlockParameter(parameters, port);
 }
 
-/** The other ports of a block take data, which cannot name a secret. */
-const FORMS = ['form', 'templates'];
+export const isBlockForm = (planned: PlannedNode, port: string): boolean =>
+  FORMS.includes(port) && isBlockPort(planned, port);
 
 /**
  * Refuses a value for a block's form.

@@ -198,6 +198,35 @@ test.each(['invoke', 'start'])(
   },
 );
 
+test("a name of a block's other ports still reaches the function that needs it", async () => {
+  await using shop = await start();
+  await shop.define('blockPut', BLOCK);
+  await shop.define('order', '(item) => item');
+  await shop.put('/dags/inner', { nodes: [block, { id: 'order', function: 'order' }] });
+  await shop.put('/dags/outer', { nodes: [{ id: 'sub', dag: 'inner' }] });
+  const base = await shop.trigger('outer', {}, { dag: 'outer', open: 'defaults' });
+  expect((await call(`${base}/outer?item=mug`)).json).toMatchObject({ order: 'mug' });
+
+  await shop.put('/dags/alone', { nodes: [block] });
+  await shop.serve('relay', "(cloud) => cloud.start('alone', { from8: 8 })");
+  const { text: id } = await call(`${base}/relay`);
+  await expect
+    .poll(() => shop.get(`invocations/${id}`))
+    .toMatchObject({ status: 'succeeded', result: ['own', 8] });
+});
+
+test('the empty ports of a stored block with ports are not among the defaults that a caller may replace', async () => {
+  await using shop = await start();
+  await shop.define(
+    'httpRequest',
+    '(url, headers = {}, templates = {}, fields = 0, fields4 = 0) => [url, headers]',
+  );
+  await shop.put('/dags/send', { nodes: [{ id: 'send', function: 'httpRequest' }] });
+  const base = await shop.trigger('send', {}, { dag: 'send', open: 'defaults' });
+  const sent = postJson({ url: 'needed', headers: { 'x-http-method-override': 'DELETE' } });
+  expect((await call(`${base}/send`, sent)).json).toEqual(['needed', {}]);
+});
+
 test('a parameter that is only called form stays open', async () => {
   await using shop = await start();
   const base = await shop.serve('submit', '(request, form) => form', { path: '/forms/{form}' });
