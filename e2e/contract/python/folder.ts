@@ -91,17 +91,17 @@ export function folderTests(): void {
     );
   });
 
-  test('a pyproject.toml that cannot be used stops only a function that needs it', async ({
+  test('a pyproject.toml that cannot be used stops the deploy, and the function keeps its packages', async ({
     server,
     api,
   }) => {
     using temporary = mkdtempDisposableSync(join(tmpdir(), 'stormglass-python-'));
     const { path: folder } = temporary;
     const env = { PATH: dirname(COMMAND[0]), STORMGLASS_URL: server.url };
-    const deploy = async (dependencies: string, source = '') => {
+    const deploy = async (dependencies: string) => {
       writeFiles(folder, {
         'pyproject.toml': `[project]\ndependencies = [${dependencies}]\n`,
-        'functions/folder_project.py': `${source}\ndef main():\n    return 1\n`,
+        'functions/folder_project.py': 'def main():\n    return 1\n',
       });
       const { code, stderr } = await startCommand(['deploy', folder], env).ended;
       const saved = await api.http.send<{ packages?: object }>(
@@ -110,17 +110,33 @@ export function folderTests(): void {
       );
       return [code, stderr, Object.keys(saved.body.packages ?? {})];
     };
-    const warning = expect.stringMatching(/^pyproject\.toml:2:.* each function keeps those/mu);
-    expect(await deploy('"none-such"')).toEqual([0, warning, []]);
     const refusal = expect.stringMatching(/^pyproject\.toml:2:.*no wheel of none-such/u);
-    expect(await deploy('"none-such"', 'import none_such')).toEqual([1, refusal, []]);
+    expect(await deploy('"none-such"')).toEqual([1, refusal, []]);
     expect(await deploy('"numpy"')).toEqual([
       0,
       expect.not.stringContaining('pyproject'),
       ['numpy'],
     ]);
     for (const broken of ['"numpy", "none-such"', '"numpy" "'])
-      expect(await deploy(broken)).toEqual([0, warning, ['numpy']]);
+      expect(await deploy(broken)).toEqual([
+        1,
+        expect.stringMatching(/^pyproject\.toml:2:/u),
+        ['numpy'],
+      ]);
+  });
+
+  test("a JavaScript file that replaces a Python function does not get Python's settings", async ({
+    server,
+    api,
+    unique,
+  }) => {
+    const name = unique('replaced');
+    await api.putFunction(name, 'def main():\n    return 1\n', { language: 'python' });
+    const url = `${server.url}/api/v1/functions/${name}`;
+    const headers = { 'content-type': 'text/javascript' };
+    await fetch(url, { method: 'PUT', headers, body: 'export default () => 1' });
+    const saved = await (await fetch(url)).json();
+    expect([saved.language, saved.annotations]).toEqual(['javascript', undefined]);
   });
 
   test('both versions of the example elect one leader, the highest id', async ({ api }) => {
