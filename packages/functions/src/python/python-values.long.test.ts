@@ -104,8 +104,8 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
     },
   );
 
-  test('[PY1] without `typed` only numbers and truth values are converted, and a class is warned of', async () => {
-    using f = start(source('', ''));
+  test('[PY1] the rule `endpoints` converts only numbers and truth values, and warns of a class', async () => {
+    using f = start(source('', ''), { annotations: 'endpoints' });
     const given = [
       ['qty', '3', '3'],
       ['gift', 'false', 'False'],
@@ -127,8 +127,8 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
     ]);
   });
 
-  test('[PY1] without `typed` a string is converted only in the run of an endpoint', async () => {
-    using f = start(source('', ''));
+  test('[PY1] the rule `endpoints` converts a string only in the run of an endpoint', async () => {
+    using f = start(source('', ''), { annotations: 'endpoints' });
     const given = [
       ['qty', 3, '3', 0],
       ['ids', [3], '[3]', 0],

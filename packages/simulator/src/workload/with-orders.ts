@@ -134,7 +134,8 @@ export function withOrders(seed: string, level: ConsistencyLevel, scenario: Scen
   return {
     ...scenario,
     functions: [...scenario.functions, ...orderFunctions],
-    dags: [...scenario.dags, ...dags],
+    // The checks judge the mark of an order that pays again, so its changed request has to be sent.
+    dags: [...scenario.dags, ...dags.map((dag) => ({ ...dag, onMismatch: 'send' as const }))],
     clients,
   };
 }
