@@ -59,16 +59,18 @@ export const dagNode: z.ZodType<DagNode, DagNode> = z.union([
   }),
 ]);
 
-const edgeFields = {
+/** An edge either carries a value to a parameter, or only orders two nodes. */
+export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.union([
+  z.object({ from: z.string(), to: z.string(), parameter: z.string(), ...edgeOptions }),
+  z.object({ from: z.string(), to: z.string(), ...edgeOptions }),
+]);
+
+const dagEdgeBody = z.strictObject({
   from: z.string(),
   to: z.string(),
   parameter: z.string().optional(),
   ...edgeOptions,
-};
-
-export const dagEdge: z.ZodType<DagEdge, DagEdge> = z.object(edgeFields);
-
-const dagEdgeBody = z.strictObject(edgeFields);
+});
 
 const wholeNumber = (min: number, max: number) => z.number().int().min(min).max(max);
 

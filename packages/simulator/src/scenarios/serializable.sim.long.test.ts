@@ -145,6 +145,7 @@ test('[FETCH6] runs that lock two keys in opposite orders all end', async () => 
 test('[SIM22] of two orders that wait for each other, one pays again and is marked', async () => {
   const dags = ['xy', 'yx'].map((name) => ({
     name,
+    onMismatch: 'send' as const,
     nodes: name
       .split('')
       .map((key) => ({ id: key, function: 'reserveAndPay', arguments: { key } })),
