@@ -4,6 +4,7 @@
  */
 import { abandonable, runAndExit } from './harness/runner.ts';
 import { refusalsSoFar } from './harness/until-taken.ts';
+import { measureBuilds } from './measurements/builds.ts';
 import { measureChats } from './measurements/chats.ts';
 import { measureClass } from './measurements/class.ts';
 import { measureCluster } from './measurements/cluster.ts';
@@ -56,6 +57,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['orders', { does: '200 concurrent orders, each paid through stripe', run: measureOrders }],
   ['python', { does: 'cold start, warm call and a get, beside JavaScript', run: measurePython }],
   ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
+  ['builds', { does: 'a deploy of 100 functions, beside esbuild', run: measureBuilds }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);

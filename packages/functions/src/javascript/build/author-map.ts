@@ -10,6 +10,12 @@ export interface ReducedMap {
   readonly bytes: readonly number[];
 }
 
+const sourceOf = (segment: SourceMapSegment): number => segment[1] ?? -1;
+
+/** The segments at which the source changes. A package has thousands of others. */
+const startsOfSources = (segments: readonly SourceMapSegment[]): SourceMapSegment[] =>
+  segments.filter((segment, index) => index === 0 || segment[1] !== segments[index - 1]?.[1]);
+
 /** @param authorIndexes for each source of the map, its index among the author's files, or -1 */
 export function reduceMap(
   code: string,
@@ -20,14 +26,16 @@ export function reduceMap(
   const bytes = authorIndexes.map(() => 0);
   const reduced = mappings.map((segments, row) => {
     const kept: SourceMapSegment[] = [];
-    for (const [index, segment] of segments.entries()) {
-      const [column, source = -1, line = 0, ownColumn = 0] = segment;
-      const author = authorIndexes[source] ?? -1;
-      if (author !== -1) kept.push([column, author, line, ownColumn]);
+    for (const segment of segments) {
+      const author = authorIndexes[sourceOf(segment)] ?? -1;
+      if (author !== -1) kept.push([segment[0], author, segment[2] ?? 0, segment[3] ?? 0]);
       // A segment without a source ends the author's code.
-      else if ((kept.at(-1)?.length ?? 1) > 1) kept.push([column]);
-      const text = lines[row]?.slice(column, segments[index + 1]?.[0]) ?? '';
-      if (source !== -1) bytes[source] = (bytes[source] ?? 0) + Buffer.byteLength(text);
+      else if ((kept.at(-1)?.length ?? 1) > 1) kept.push([segment[0]]);
+    }
+    const starts = startsOfSources(segments);
+    for (const [index, [column, source]] of starts.entries()) {
+      const text = lines[row]?.slice(column, starts[index + 1]?.[0]) ?? '';
+      if (source !== undefined) bytes[source] = (bytes[source] ?? 0) + Buffer.byteLength(text);
     }
     return kept;
   });
@@ -47,7 +55,7 @@ export function mapToImports(
 ): string {
   const reduced = mappings.map((segments) => {
     const kept: SourceMapSegment[] = [];
-    for (const [column, source = -1] of segments) {
+    for (const [column, source = -1] of startsOfSources(segments)) {
       const place = importPlaces[source] ?? [];
       if (String(kept.at(-1)?.slice(1) ?? '') !== String(place)) kept.push([column, ...place]);
     }

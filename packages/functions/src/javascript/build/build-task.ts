@@ -1,7 +1,7 @@
 /**
  * The task and the limits of a build, which the server and the build process share.
  */
-import type { Artifact, Failure, FunctionWarning } from '@stormglass/core';
+import type { Artifact, Failure, FunctionWarning, Result } from '@stormglass/core';
 import type { BuildPlan, PlannedImport } from '../host/analyze-function.ts';
 
 /** CPU time, so that a busy machine refuses no source. */
@@ -16,7 +16,7 @@ export const MEMORY_LIMIT_NOTICE = 'The build reached its memory limit.';
 /** Likewise at its limit of CPU time. */
 export const TIME_LIMIT_NOTICE = 'The build reached its time limit.';
 
-/** A list of these comes as JSON on standard input. Standard output gets a `Result<Bundled>` for each. */
+/** Each line of standard input has one of these as JSON. Standard output gets a line with its answer. */
 export interface BuildTask {
   readonly plan: BuildPlan;
   /** `root` has the package's `node_modules`. */
@@ -32,6 +32,12 @@ export interface BuildTask {
 export interface Bundled extends Artifact {
   /** About its packages. */
   readonly warnings?: readonly FunctionWarning[];
+}
+
+export interface BuildAnswer {
+  readonly built: Result<Bundled>;
+  /** Whether the builds so far have left the process enough memory for another. */
+  readonly hasRoom: boolean;
 }
 
 export const importsOfPackage = (

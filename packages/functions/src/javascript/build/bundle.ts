@@ -17,6 +17,7 @@ import { ownLineAt } from '../calls/author-places.ts';
 import { type CallSite, callSitesOf, mayHaveCallSites } from '../source/call-sites.ts';
 import { type AuthorPlace, mapToImports, reduceMap } from './author-map.ts';
 import { type BuildTask, type Bundled, importsOfPackage, unsupported } from './build-task.ts';
+import { InstalledFiles } from './installed-files.ts';
 import { INJECTED, KEPT_STRICT, ModuleGraph, NAME_TAKEN, OWN_PROCESS } from './module-graph.ts';
 import { packageWarnings } from './package-needs.ts';
 import { ASYNC_HOOKS, platformGlobalsOf } from './stand-ins.ts';
@@ -198,13 +199,15 @@ const importsAsyncHooks = ({ plan }: BuildTask): boolean =>
 /** Fails with `syntax-error` or `unsupported-module`. */
 export async function bundle(
   task: BuildTask,
+  files = new InstalledFiles(),
   hasAsyncContext = importsAsyncHooks(task),
 ): Promise<Result<Bundled>> {
-  const graph = new ModuleGraph(task, hasAsyncContext);
+  const graph = new ModuleGraph(task, files, hasAsyncContext);
   try {
     const chunk = await generate(task, graph, hasAsyncContext);
     // Only the build shows whether a package needs it.
-    if (!hasAsyncContext && chunk.moduleIds.includes(ASYNC_HOOKS)) return await bundle(task, true);
+    if (!hasAsyncContext && chunk.moduleIds.includes(ASYNC_HOOKS))
+      return await bundle(task, files, true);
     return artifactOf(task, graph, chunk);
   } catch (thrown) {
     return fail(failureOf(thrown, task, graph));

@@ -13,9 +13,9 @@ import {
   type PlannedModule,
 } from '../host/analyze-function.ts';
 import type { PartialResolvedId, Plugin } from 'rolldown';
-import { parseSync } from 'rolldown/utils';
 import { type BuildTask, importsOfPackage, unsupported } from './build-task.ts';
-import { manifestOf, needsMachineCode, packageFolderOf } from './machine-code.ts';
+import type { InstalledFiles } from './installed-files.ts';
+import { manifestOf, packageFolderOf } from './machine-code.ts';
 import { bestBuildOf, isAwsSettings } from './package-builds.ts';
 import {
   adaptedEntryOf,
@@ -78,24 +78,6 @@ function withOwnProcess({ code, processAt }: PlannedModule): string {
   return ends.map((end, index) => code.slice(end, starts[index])).join(OWN_PROCESS);
 }
 
-function isScript(path: string): boolean {
-  if (!path.endsWith('.js')) return false;
-  const code = readFileSync(path, 'utf8');
-  return (
-    !/\b(?:import|export)\b/u.test(code) ||
-    !parseSync(path, code, { sourceType: 'unambiguous' }).module.hasModuleSyntax
-  );
-}
-
-function remembering<T>(compute: (key: string) => T): (key: string) => T {
-  const known = new Map<string, { readonly value: T }>();
-  return (key) => {
-    const entry = known.get(key) ?? { value: compute(key) };
-    known.set(key, entry);
-    return entry.value;
-  };
-}
-
 export class ModuleGraph {
   readonly entry: string;
   /** Whether the author's code names the global `process`. */
@@ -111,11 +93,11 @@ export class ModuleGraph {
   readonly #task: BuildTask;
   readonly #madeUp = new Map<string, string>();
   readonly #missing = new Map<string, readonly string[]>();
-  readonly #isScript = remembering(isScript);
-  readonly #needsMachineCode = remembering(needsMachineCode);
+  readonly #files: InstalledFiles;
 
   /** @param hasAsyncContext the artifact has `AsyncLocalStorage` */
-  constructor(task: BuildTask, hasAsyncContext: boolean) {
+  constructor(task: BuildTask, files: InstalledFiles, hasAsyncContext: boolean) {
+    this.#files = files;
     this.#task = task;
     this.authorIds = task.plan.modules.map((module, index) => idOf(module, index, task.plan));
     const { adapter } = task.plan;
@@ -141,11 +123,15 @@ export class ModuleGraph {
 
   plugin(): Plugin {
     const resolveId = this.#resolve.bind(this);
+    const files = this.#files;
     return {
       name: 'stormglass',
       resolveId(specifier, importer, { kind }) {
         // Without `kind`, a `require` would get a package's ES module.
-        const resolve: Resolve = (name, from) => this.resolve(name, from, { kind, skipSelf: true });
+        const resolve: Resolve = (name, from) =>
+          files.resolved(kind, name, from, () =>
+            this.resolve(name, from, { kind, skipSelf: true }),
+          );
         return importer === undefined ? specifier : resolveId(specifier, importer, kind, resolve);
       },
       load: (id) => this.#load(id),
@@ -242,7 +228,7 @@ export class ModuleGraph {
     const found = await this.#within(root, resolve(specifier, join(root, 'index.js')));
     if (
       found?.id.endsWith('.node') === true ||
-      this.#needsMachineCode(join(root, 'node_modules', name))
+      this.#files.needsMachineCode(join(root, 'node_modules', name))
     ) {
       if (reached === 'tried') return undefined;
       this.#stop(unsupported(`${name} needs native code, which a function cannot load.`, planned));
@@ -281,7 +267,8 @@ export class ModuleGraph {
     if (found === undefined) return standIn && this.#add(standIn);
     const folder = this.#madeUp.has(found.id) ? undefined : packageFolderOf(found.id);
     const isOther = folder !== undefined && folder !== packageFolderOf(importer);
-    if (!found.id.endsWith('.node') && !(isOther && this.#needsMachineCode(folder))) return found;
+    if (!found.id.endsWith('.node') && !(isOther && this.#files.needsMachineCode(folder)))
+      return found;
     if (/\btry\b/u.test(this.#load(importer))) return undefined;
     const [planned] = importsOfPackage(this.#task.plan, owner.name);
     return this.#stop(
@@ -317,7 +304,7 @@ export class ModuleGraph {
     if (!isIn(root, found.id)) return undefined;
     const id = bestBuildOf(found.id);
     if (isAwsSettings(id)) return this.#add(withAwsSettings(id));
-    return { ...found, id: this.#isScript(id) ? id + AS_SCRIPT : id };
+    return { ...found, id: this.#files.isScript(id) ? id + AS_SCRIPT : id };
   }
 
   #load(id: string): string {

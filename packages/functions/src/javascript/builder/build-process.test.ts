@@ -1,6 +1,7 @@
-import { fail } from '@stormglass/core';
+import { fail, succeed } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { MEMORY_LIMIT_NOTICE, TIME_LIMIT_NOTICE } from '../build/build-task.ts';
+import type { NodeInJail, ProgramEnd } from '../packages/programs.ts';
 import { BuildProcesses, failureOfSignal } from './build-process.ts';
 
 const HEAP_FULL =
@@ -25,4 +26,69 @@ test('a build that has not had its CPU time is no fault of its source', async ()
   expect(await builds.build({ plan: {}, packages: [] })).toEqual(
     fail({ type: 'overloaded', detail: expect.stringContaining('too busy') }),
   );
+});
+
+const killed = (errors: string): ProgramEnd => ({ status: 'ended', code: 137, output: '', errors });
+
+/** Builders whose processes answer with the name of the plan, unless `react` says otherwise. */
+function buildersWith(
+  react: (name: string, earlier: number) => ProgramEnd | 'full' | undefined = () => undefined,
+) {
+  const processes: string[][] = [];
+  const run: NodeInJail['run'] = async (_args, { input, onLine, readPaths }) => {
+    const names: string[] = [];
+    processes.push(names);
+    // A process gets its next task only after its answer.
+    for await (const line of input.setEncoding('utf8')) {
+      const { plan, packages } = JSON.parse(line);
+      expect(readPaths).toEqual(expect.arrayContaining(packages.map(({ root }) => root)));
+      const reaction = react(plan.name, names.push(plan.name) - 1);
+      if (typeof reaction === 'object') return reaction;
+      const built = succeed({ code: plan.name, map: '{}' });
+      onLine(JSON.stringify({ built, hasRoom: reaction !== 'full' }));
+    }
+    return { status: 'ended', code: 0, output: '', errors: '' };
+  };
+  const builds = new BuildProcesses({ codePaths: [], run });
+  const build = (name: string, ...roots: string[]) =>
+    builds.build({ plan: { name }, packages: roots.map((root) => ({ root })) });
+  return { build, processes };
+}
+
+const FOLDERS = ['.', '..', '../..'].map((path) => `${import.meta.dirname}/${path}`);
+
+test('two processes serve a hundred builds with several packages, and none is repeated', async () => {
+  const { build, processes } = buildersWith();
+  const names = Array.from({ length: 100 }, (_, index) => `f\u2028${index}`);
+  const buildAll = () => Promise.all(names.map((name, at) => build(name, FOLDERS[at % 3])));
+  expect((await buildAll()).map(({ value }) => value.code)).toEqual(names);
+  await buildAll();
+  expect(processes.filter((built) => built.length > 1)).toHaveLength(2);
+  expect(processes.length).toBeLessThanOrEqual(4);
+  expect(processes.flat()).toHaveLength(100);
+});
+
+test('builds that come one after the other share a process once it sees their packages', async () => {
+  const { build, processes } = buildersWith();
+  for (const [at, name] of [...'abcde'].entries()) await build(name, FOLDERS[at % 2]);
+  expect(processes).toEqual([['a'], ['b', 'c', 'd', 'e']]);
+});
+
+test.each([
+  [
+    'memory that earlier builds left',
+    (earlier) => earlier > 0 && killed(MEMORY_LIMIT_NOTICE),
+    true,
+    'ab bc',
+  ],
+  ['its own memory', () => killed(MEMORY_LIMIT_NOTICE), false, 'ab b c'],
+  ['its CPU time', () => killed(TIME_LIMIT_NOTICE), false, 'ab c'],
+  ['half of the memory', () => 'full', true, 'ab c'],
+])('a build that uses up %s affects no other', async (_what, react, isBuilt, expected) => {
+  const { build, processes } = buildersWith(
+    (name, earlier) => (name === 'b' && react(earlier)) || undefined,
+  );
+  const results = [await build('a'), await build('b'), await build('c')];
+  expect(results.map(({ ok }) => ok)).toEqual([true, isBuilt, true]);
+  expect(processes.map((names) => names.join('')).join(' ')).toBe(expected);
 });

@@ -1,17 +1,19 @@
 /**
- * Runs builds in processes that are jailed like a worker and see only the packages of their tasks. Starting
- * one takes longer than most builds, so the tasks that come together, as those of a bundle do, share it.
+ * Runs builds in processes that are jailed like a worker and see only the packages of recent tasks. Starting
+ * one takes longer than most builds, so a process stays for the tasks that follow, as those of a deploy do.
  */
 import { hash } from 'node:crypto';
+import { statSync } from 'node:fs';
 import { constants } from 'node:os';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { PassThrough } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { fail, fewAtATime, must, type Result, succeed } from '@stormglass/core';
+import { fail, fewAtATime, type Result, succeed } from '@stormglass/core';
 import { LRUCache } from 'lru-cache';
 import {
   BUILD_MEMORY_MB_MAX,
   BUILD_MS_MAX,
   BUILD_WAIT_MS_MAX,
+  type BuildAnswer,
   type BuildTask,
   type Bundled,
   MEMORY_LIMIT_NOTICE,
@@ -22,13 +24,13 @@ import type { NodeInJail, ProgramEnd } from '../packages/programs.ts';
 
 const ENTRY = fileURLToPath(new URL('../build/build-main.ts', import.meta.url));
 const BUILDS_AT_ONCE = 2;
-/** The time that a task waits for others. */
-const GATHER_MS = 25;
-const TOGETHER_MAX = 8;
-/** A slow task holds up the others of its process for no longer than this. */
-const TOGETHER_MS_MAX = 10_000;
-/** A dry run is usually followed by the same request in earnest. */
-const RECENT = { maxSize: 16 * 2 ** 20, ttl: 60_000, ttlAutopurge: true };
+/** A process ends when it has had no task for this long. */
+const IDLE_MS = 1_000;
+/** The most folders that a process sees for the sake of later tasks. */
+const FOLDERS_MAX = 200;
+/** A dry run is usually followed by the same request in earnest, so artifacts outlast the last build. */
+const RECENT_MS = 60_000;
+const RECENT_LENGTH_MAX = 128 * 2 ** 20;
 /**
  * By default the bundler starts threads for every core, each with its own memory, and keeps what it has freed
  * for a while. Both would count against the limit, and so would V8's large young generation.
@@ -66,24 +68,87 @@ export function failureOfSignal({
   return fail(unsupported(detail, undefined));
 }
 
-/** One task as JSON, and the folders that it reads. */
-interface Job {
-  readonly input: string;
-  readonly readPaths: readonly string[];
+function failureOfEnd(end: ProgramEnd): Result<never> {
+  if (end.status === 'time-limit')
+    return fail({
+      type: 'overloaded',
+      detail: 'The server is too busy to bundle the imports. Try again.',
+    });
+  if (end.status === 'not-started')
+    return fail({ type: 'unavailable', detail: `The build could not be started (${end.reason}).` });
+  if (end.code === null || end.code >= SIGNALLED_CODE_MIN) return failureOfSignal(end);
+  throw new Error(`The build ended with ${end.code}: ${end.errors.slice(-2_000)}`);
 }
 
-interface Waiting extends Job {
-  /** Gets `undefined` if the job has to be run again, alone. */
-  readonly settle: (built: Result<Bundled> | undefined) => void;
+const hasUsedItsTime = (end: ProgramEnd): boolean =>
+  end.status === 'time-limit' || (end.status === 'ended' && end.errors.includes(TIME_LIMIT_NOTICE));
+
+/** A jail does not see a folder that was deleted and installed again under the same path. */
+const inodeOf = (path: string): number | undefined =>
+  statSync(path, { throwIfNoEntry: false })?.ino;
+
+/** One process, which takes one task at a time. */
+class BuildProcess {
+  /** By path, the inode of each folder of packages that it sees. */
+  readonly folders: ReadonlyMap<string, number | undefined>;
+  isOpen = true;
+  readonly #input = new PassThrough();
+  #settle: ((outcome: BuildAnswer | ProgramEnd) => void) | undefined;
+  #idleTimer: NodeJS.Timeout | undefined;
+
+  constructor(node: NodeInJail, paths: readonly string[]) {
+    this.folders = new Map(paths.map((path) => [path, inodeOf(path)]));
+    void node
+      .run([...HEAP_FLAGS, ENTRY], {
+        input: this.#input,
+        onLine: (line) => this.#settle?.(JSON.parse(line)),
+        environment: ENVIRONMENT,
+        readPaths: [...this.folders.keys()],
+        timeLimitMs: BUILD_WAIT_MS_MAX,
+      })
+      .catch((error: unknown): ProgramEnd => ({ status: 'not-started', reason: String(error) }))
+      .then((end) => {
+        this.close();
+        return this.#settle?.(end);
+      });
+  }
+
+  canRead(paths: readonly string[]): boolean {
+    return paths.every(
+      (path) => this.folders.has(path) && this.folders.get(path) === inodeOf(path),
+    );
+  }
+
+  /** Resolves to the end of the process if that comes before the answer. */
+  async build(input: string): Promise<BuildAnswer | ProgramEnd> {
+    clearTimeout(this.#idleTimer);
+    const outcome = await new Promise<BuildAnswer | ProgramEnd>((settle) => {
+      this.#settle = settle;
+      this.#input.write(`${input}\n`);
+    });
+    if ('built' in outcome && outcome.hasRoom)
+      this.#idleTimer = setTimeout(() => this.close(), IDLE_MS);
+    else this.close();
+    return outcome;
+  }
+
+  close(): void {
+    clearTimeout(this.#idleTimer);
+    this.isOpen = false;
+    this.#input.end();
+  }
 }
 
 export class BuildProcesses {
   readonly #inTurn = fewAtATime(BUILDS_AT_ONCE);
-  readonly #waiting: Waiting[] = [];
+  /** The folders of each task that waits for its turn. */
+  readonly #wanted = new Set<readonly string[]>();
+  #idle: BuildProcess[] = [];
   readonly #recent = new LRUCache<string, Bundled>({
-    ...RECENT,
+    maxSize: RECENT_LENGTH_MAX,
     sizeCalculation: ({ code, map }) => code.length + map.length,
   });
+  #recentTimer: NodeJS.Timeout | undefined;
   readonly #node: NodeInJail;
 
   constructor(node: NodeInJail) {
@@ -96,55 +161,37 @@ export class BuildProcesses {
     const key = hash('sha256', input);
     const recent = this.#recent.get(key);
     if (recent !== undefined) return succeed(recent);
-    const job = { input, readPaths: task.packages.map(({ root }) => root) };
-    const built = (await this.#withOthers(job)) ?? (await this.#inTurn(() => this.#alone(job)));
+    const paths = task.packages.map(({ root }) => root);
+    this.#wanted.add(paths);
+    const built = await this.#inTurn(() => this.#buildNow(input, paths));
     if (built.ok) this.#recent.set(key, built.value);
+    clearTimeout(this.#recentTimer);
+    this.#recentTimer = setTimeout(() => this.#recent.clear(), RECENT_MS).unref();
     return built;
   }
 
-  #withOthers(job: Job): Promise<Result<Bundled> | undefined> {
-    return new Promise((settle) => {
-      this.#waiting.push({ ...job, settle });
-      void sleep(GATHER_MS).then(() => this.#inTurn(() => this.#runWaiting()));
-    });
+  async #buildNow(input: string, paths: readonly string[]): Promise<Result<Bundled>> {
+    this.#wanted.delete(paths);
+    this.#idle = this.#idle.filter(({ isOpen }) => isOpen);
+    const index = this.#idle.findLastIndex((idle) => idle.canRead(paths));
+    const [used] = index === -1 ? [] : this.#idle.splice(index, 1);
+    let builder = used ?? this.#start(paths);
+    let outcome = await builder.build(input);
+    // What earlier builds have left in memory must not count against this one.
+    if (used !== undefined && !('built' in outcome) && !hasUsedItsTime(outcome)) {
+      builder = this.#start(paths);
+      outcome = await builder.build(input);
+    }
+    this.#idle.push(builder);
+    return 'built' in outcome ? outcome.built : failureOfEnd(outcome);
   }
 
-  /** Never rejects. If the process fails, only a run of each job alone can tell whose fault that was. */
-  async #runWaiting(): Promise<void> {
-    const jobs = this.#waiting.splice(0, TOGETHER_MAX);
-    const all =
-      jobs.length > 1 ? await this.#run(jobs, TOGETHER_MS_MAX).catch(() => undefined) : undefined;
-    for (const [index, { settle }] of jobs.entries())
-      settle(all?.ok === true ? all.value[index] : undefined);
-  }
-
-  async #alone(job: Job): Promise<Result<Bundled>> {
-    const all = await this.#run([job], BUILD_WAIT_MS_MAX);
-    return all.ok ? must(all.value[0], 'each task has its answer') : all;
-  }
-
-  async #run(jobs: readonly Job[], timeLimitMs: number): Promise<Result<Result<Bundled>[]>> {
-    const readPaths = [...new Set(jobs.flatMap((job) => job.readPaths))];
-    const end = await this.#node.run([...HEAP_FLAGS, ENTRY], {
-      input: `[${jobs.map(({ input }) => input).join(',')}]`,
-      environment: ENVIRONMENT,
-      readPaths,
-      timeLimitMs,
-    });
-    if (end.status === 'time-limit')
-      return fail({
-        type: 'overloaded',
-        detail: 'The server is too busy to bundle the imports. Try again.',
-      });
-    if (end.status === 'not-started')
-      return fail({
-        type: 'unavailable',
-        detail: `The build could not be started (${end.reason}).`,
-      });
-    if (end.code === null || end.code >= SIGNALLED_CODE_MIN) return failureOfSignal(end);
-    if (end.code !== 0)
-      throw new Error(`The build ended with ${end.code}: ${end.errors.slice(-2_000)}`);
-    const built: Result<Bundled>[] = JSON.parse(end.output);
-    return succeed(built);
+  /** Replaces an idle process, if there is one. The new one can also serve the tasks that are likely next. */
+  #start(paths: readonly string[]): BuildProcess {
+    const replaced = this.#idle.shift();
+    replaced?.close();
+    const likely = new Set([...this.#wanted, [...(replaced?.folders.keys() ?? [])]].flat());
+    const present = [...likely].slice(0, FOLDERS_MAX).filter((path) => inodeOf(path) !== undefined);
+    return new BuildProcess(this.#node, [...paths, ...present]);
   }
 }

@@ -1,6 +1,8 @@
 /**
  * The port through which a build starts other programs.
  */
+import type { Readable } from 'node:stream';
+
 export type ProgramEnd =
   /** `code` is `null` after a signal. */
   | {
@@ -24,7 +26,9 @@ export type RunProgram = (
 ) => Promise<ProgramEnd>;
 
 export interface JailedRun {
-  readonly input: string;
+  readonly input: string | Readable;
+  /** Gets each whole line of the output, which is then not collected. Each restarts the time limit. */
+  readonly onLine?: (line: string) => void;
   readonly environment: Readonly<Record<string, string>>;
   /** The folders that it may read beside the server's code. */
   readonly readPaths: readonly string[];

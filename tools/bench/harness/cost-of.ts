@@ -1,0 +1,31 @@
+/** The CPU time that a server and its processes spend on one piece of work. */
+import type { ChildServer } from './child-server.ts';
+import { cpuNs } from './process-usage.ts';
+
+/** A jailed process that has ended is missing from its parent's times, so each is read while it lives. */
+const SAMPLE_MS = 50;
+
+export interface Cost {
+  readonly cpuMs: number;
+  /** How many processes started meanwhile, with those of their jails. */
+  readonly started: number;
+}
+
+export async function costOf(server: ChildServer, work: () => Promise<unknown>): Promise<Cost> {
+  const pids = new Set<number>();
+  const sampleNs = (): number => {
+    for (const pid of server.processes()) pids.add(pid);
+    return pids.values().reduce((sum, pid) => sum + cpuNs(pid), 0);
+  };
+  const [beforeNs, known] = [sampleNs(), pids.size];
+  const timer = setInterval(sampleNs, SAMPLE_MS);
+  await work().finally(() => clearInterval(timer));
+  return { cpuMs: (sampleNs() - beforeNs) / 1e6, started: pids.size - known };
+}
+
+/** Prints a cost beside that of its baseline. */
+export function printRatio(name: string, ms: number, baseline: string, baselineMs: number): void {
+  const [own, other] = [ms, baselineMs].map((value) => value.toFixed(value < 10 ? 1 : 0));
+  const ratio = (ms / baselineMs).toFixed(1);
+  console.log(`${name.padEnd(44)} ${own} ms, ${ratio} times ${baseline} (${other} ms)`);
+}
