@@ -23,6 +23,7 @@ import { measurePython } from './measurements/python.ts';
 import { measureRatios } from './measurements/ratios.ts';
 import { measureRelay } from './measurements/relay.ts';
 import { measureRetwis } from './measurements/retwis.ts';
+import { measureStreams } from './measurements/streams.ts';
 import { measureWaiting } from './measurements/waiting.ts';
 import { measureWatches } from './measurements/watches.ts';
 import { refusalsText } from './report/wording.ts';
@@ -58,6 +59,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['python', { does: 'cold start, warm call and a get, beside JavaScript', run: measurePython }],
   ['deploys', { does: 'from a saved file to its new code', run: measureDeploys }],
   ['builds', { does: 'a deploy of 100 functions, beside esbuild', run: measureBuilds }],
+  ['streams', { does: '10,000 rows singly, and in chunks of 100', run: measureStreams }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);

@@ -655,15 +655,37 @@ describe.skipIf(isSkipped).each(['def', 'async def'])(
 
     test('streams them, and is closed when the caller hangs up', async () => {
       using f = start(source, {
-        answer: ({ type }) => (type === 'chunk' ? values(f.requests.length < 3) : undefined),
+        answer: ({ type }) => (type === 'chunk' ? values(f.requests.length < 4) : undefined),
       });
       await f.result();
       expect(f.requests).toEqual([
         { type: 'chunk', chunk: { kind: 'open' } },
         { type: 'chunk', chunk: { kind: 'event', value: '[0]' } },
+        { type: 'chunk', chunk: { kind: 'drain' } },
         { type: 'chunk', chunk: { kind: 'event', value: '[0,1]' } },
+        { type: 'chunk', chunk: { kind: 'drain' } },
         { type: 'put', key: 'last', value: '1' },
       ]);
+    });
+
+    test('waits for few of many quick values, and fails at one that is refused', async () => {
+      const rows = `${keyword} main(cloud, last):
+    for n in range(5000): yield n
+    yield 2**last
+    cloud.put("after", 1)`;
+      using f = start(rows, {
+        answer: ({ type }) => (type === 'chunk' ? values(true) : undefined),
+      });
+      await f.result({ last: 0 });
+      const sent = Object.groupBy(f.requests, (request) => request.chunk?.kind);
+      expect(sent.event.map(({ chunk }) => Number(chunk.value))).toEqual([
+        ...Array(5000).keys(),
+        1,
+      ]);
+      expect(sent.drain.length).toBeLessThan(2500);
+      f.keys.clear();
+      expect((await f.failure({ last: 100 })).detail).toContain('1267650600228229401496703205376');
+      expect(f.keys.size).toBe(0);
     });
 
     const asBody = `${keyword} rows(cloud, last):
@@ -692,6 +714,7 @@ def main(cloud, last):
       expect(f.requests).toEqual([
         { type: 'chunk', chunk: { kind: 'open', response: JSON.stringify(head), isLazy: true } },
         { type: 'chunk', chunk: { kind: 'bytes', base64: bytes('é,').$bytes } },
+        { type: 'chunk', chunk: { kind: 'drain' } },
         { type: 'delete', key: 'closed' },
       ]);
     });

@@ -4,7 +4,7 @@
  */
 import type { Socket } from 'node:net';
 import { type Failure, NAME_PATTERN, type PlaceholderOf } from '@stormglass/core';
-import type { CallListener, CloudReply, FunctionCall, Outcome } from '@stormglass/runtime';
+import type { CallListener, Chunk, CloudReply, FunctionCall, Outcome } from '@stormglass/runtime';
 import { encode, VALUE_LENGTH_MAX } from '../javascript/bridge/encode.ts';
 import { shorten, TEXT_LENGTH_MAX } from '../javascript/bridge/inspect.ts';
 import { refusal, refusalType } from '../javascript/bridge/refusal.ts';
@@ -84,6 +84,9 @@ export class PythonCall {
   #fetches: PythonFetches | undefined;
   /** The values of a generator that does not stream, and the length of their list's text. */
   #yielded: { readonly texts: string[]; length: number } | undefined;
+  /** Why a part was refused. Parts get no reply, so each request is answered with this until a `drain` has been. */
+  #partError: { readonly error: unknown } | undefined;
+  #isPartDeclined = false;
   /** Absent until the function first reads `cloud.aborted`. */
   #hasHungUp: boolean | undefined;
   #hasEnded = false;
@@ -110,6 +113,7 @@ export class PythonCall {
     if (this.#hasEnded) return;
     if (type === 'ask') this.#onAsk(fields, changed);
     else if (type === 'ask-at') this.#onAsk(fields.slice(1), changed, lineOf(fields[0]));
+    else if (type === 'yield' || type === 'write') this.#onPart(type, fields[0], changed);
     else if (type === 'log') this.#onLog(fields[0], fields[1]);
     else if (type === 'close') this.#fetches?.close(Number(fields[0]));
     else if (type === 'returned' || type === 'threw') {
@@ -162,6 +166,20 @@ export class PythonCall {
       if (replied.status === 'refused') this.#noteRefusal(ticket, replied.failure);
       answer((frame) => replyFields(replied, frame, ticket));
     };
+    const refuse = (error: unknown): void => {
+      const detail = inPythonWords(thrownOf(error).message);
+      const type = 'value-too-large';
+      if (refusalType(error) === type) reply({ status: 'refused', failure: { type, detail } });
+      else answer(() => ['"misused"', json(detail)]);
+    };
+    if (operation === 'drain') {
+      this.#drain(reply, refuse);
+      return;
+    }
+    if (this.#partError !== undefined) {
+      refuse(this.#partError.error);
+      return;
+    }
     if (operation === 'fetch' || operation === 'response') {
       const fetches = (this.#fetches ??= new PythonFetches(listener.request, (text) =>
         this.#onLog('warn', text),
@@ -179,13 +197,55 @@ export class PythonCall {
       refuseRounded(changed);
       act = this.#actionOf(String(operation), given, reply, line);
     } catch (error) {
-      const detail = inPythonWords(thrownOf(error).message);
-      const type = 'value-too-large';
-      if (refusalType(error) === type) reply({ status: 'refused', failure: { type, detail } });
-      else answer(() => ['"misused"', json(detail)]);
+      refuse(error);
       return;
     }
     act();
+  }
+
+  /** Takes a generator's value, or a part of a response's body. */
+  #onPart(type: 'yield' | 'write', given: unknown, changed: string | undefined): void {
+    if (this.#partError !== undefined || this.#isPartDeclined) return;
+    let chunk: Chunk | undefined;
+    try {
+      refuseRounded(changed);
+      chunk =
+        type === 'yield'
+          ? this.#eventOf(given)
+          : { kind: 'bytes', base64: String(Object(given).$bytes) };
+    } catch (error) {
+      this.#partError = { error };
+    }
+    if (chunk === undefined) return;
+    this.#options.listener.request({ type: 'chunk', chunk }, (reply) => {
+      if (reply.status === 'refused')
+        this.#partError ??= { error: refusal(reply.failure.type, reply.failure.detail) };
+      else this.#isPartDeclined ||= reply.status === 'values' && reply.values[0] === 'false';
+    });
+  }
+
+  /** Answers when the parts have been sent, with whether further parts are wanted. */
+  #drain(reply: (reply: CloudReply) => void, refuse: (error: unknown) => void): void {
+    const onSent = (sent: CloudReply): void => {
+      const refused = this.#partError;
+      this.#partError = undefined;
+      if (refused !== undefined) refuse(refused.error);
+      else reply(this.#isPartDeclined ? { status: 'values', values: ['false'] } : sent);
+    };
+    if (this.#yielded === undefined)
+      this.#options.listener.request({ type: 'chunk', chunk: { kind: 'drain' } }, onSent);
+    else onSent({ status: 'values', values: ['true'] });
+  }
+
+  /** Collects the value instead if the call does not stream. */
+  #eventOf(yielded: unknown): Chunk | undefined {
+    const value = encode('A yielded value', yielded) ?? 'null';
+    if (this.#yielded === undefined) return { kind: 'event', value };
+    this.#yielded.length += value.length + 1;
+    if (this.#yielded.length > VALUE_LENGTH_MAX)
+      throw refusal('value-too-large', 'The list of the yielded values is larger than 16 MB.');
+    this.#yielded.texts.push(value);
+    return undefined;
   }
 
   /** Throws for the function's wrong arguments. An error of the action itself is the platform's. */
@@ -210,21 +270,7 @@ export class PythonCall {
       return () =>
         listener.request({ type: 'chunk', chunk: { kind: 'open', response, isLazy: true } }, reply);
     }
-    if (operation === 'write') {
-      const base64 = String(Object(given[0]).$bytes);
-      return () => listener.request({ type: 'chunk', chunk: { kind: 'bytes', base64 } }, reply);
-    }
     if (operation === 'aborted') return () => known(this.#isAborted())();
-    if (operation === 'yield') {
-      const value = encode('A yielded value', given[0]) ?? 'null';
-      if (this.#yielded === undefined)
-        return () => listener.request({ type: 'chunk', chunk: { kind: 'event', value } }, reply);
-      this.#yielded.length += value.length + 1;
-      if (this.#yielded.length > VALUE_LENGTH_MAX)
-        throw refusal('value-too-large', 'The list of the yielded values is larger than 16 MB.');
-      this.#yielded.texts.push(value);
-      return known(true);
-    }
     const asked = requestOf(this.#cloud, operation, given, (name) => {
       const secret = secretOf(call, placeholderOf, name);
       if (secret !== undefined) onSecret?.(name);

@@ -37,7 +37,7 @@ export type CloudRequest =
    * `isStreamed`.
    */
   | { readonly type: 'read'; readonly id: number; readonly what: 'part' | 'whole' }
-  /** Answered as `values` with `true` or `false`. The next chunk waits for the reply. */
+  /** Answered as `values` with `true` or `false`. A host may be 64 KB ahead of the replies. */
   | { readonly type: 'chunk'; readonly chunk: Chunk };
 
 /** A step of a streamed response (docs/guides/streams.md). */
@@ -56,6 +56,11 @@ export type Chunk =
    */
   | { readonly kind: 'event'; readonly value: EncodedValue }
   | { readonly kind: 'bytes'; readonly base64: string }
+  /**
+   * Answered like those two, once all of them have been sent. Their own replies may come before that, so a
+   * call sends this before it ends.
+   */
+  | { readonly kind: 'drain' }
   /**
    * Answered with `true` once the caller has hung up, or immediately with `false` if the call cannot stream.
    * A call sends this once, at any time, and it may be pending alongside other chunks.

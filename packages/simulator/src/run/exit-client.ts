@@ -83,8 +83,8 @@ export async function sendExits(
         hungUp: left.then(() => void (isOpen = false)),
         write: async (chunk) => {
           if (!isOpen) return false;
-          const value = chunk.kind === 'event' ? chunk.value : '';
-          record({ kind: 'chunk', atUs: queue.nowUs, name, value });
+          for (const value of chunk.kind === 'event' ? [chunk.value, ...(chunk.more ?? [])] : [''])
+            record({ kind: 'chunk', atUs: queue.nowUs, name, value });
           return true;
         },
       });

@@ -28,6 +28,12 @@ function headOf(chunk: Exclude<SentChunk, { kind: 'response' }>): ResultResponse
   return { ...head, headers: new Map([...Object.entries(defaults), ...head.headers]) };
 }
 
+function bytesOf({ more = [], ...chunk }: Exclude<SentChunk, { kind: 'response' }>): Buffer {
+  return chunk.kind === 'event'
+    ? Buffer.from([chunk.value, ...more].map((value) => eventText(value)).join(''))
+    : Buffer.concat([chunk.base64, ...more].map((base64) => Buffer.from(base64, 'base64')));
+}
+
 export class StreamedResponse implements ChunkListener {
   readonly hungUp: Promise<void>;
   readonly #invocation: InvocationId;
@@ -86,10 +92,7 @@ export class StreamedResponse implements ChunkListener {
         this.#comments = new SilenceComments(this.#timers, () => this.#comment());
     }
     if (this.#isHead) return false;
-    const bytes =
-      chunk.kind === 'event'
-        ? Buffer.from(eventText(chunk.value))
-        : Buffer.from(chunk.base64, 'base64');
+    const bytes = bytesOf(chunk);
     this.#comments?.onSent(bytes);
     await this.#send(bytes);
     return !this.#hasHungUp;

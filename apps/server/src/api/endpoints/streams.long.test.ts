@@ -105,6 +105,34 @@ test('a caller who does not read holds the function up, and one who hangs up let
   expect((await server.get('keys/chunks')).value).toBeLessThan(300);
 });
 
+test.each([
+  ['a generator', 'rows(fails)', (row: number) => `data: "${row},"\n\n`],
+  ['a Response', 'new Response(rows(fails))', (row: number) => `${row},`],
+])(
+  '%s sends many quick rows in order, before it waits and before it ends',
+  async (_, made, textOf) => {
+    await using server = await startStreams();
+    const code = `async function* rows(fails) {
+    for (let row = 0; row < 3000; row += 1) {
+      if (row === 1500) await fetch('${server.mock.url}');
+      yield row + ',';
+    }
+    if (fails) throw new Error('no');
+  }
+  export default (fails = false) => ${made}`;
+    const base = await server.serve('g', code, STREAM);
+    const rows = Array.from({ length: 3000 }, (_, row) => textOf(row));
+    for (const query of ['', '?fails=1']) {
+      const caller = await openStream(`${base}/g${query}`);
+      expect(await caller.until(textOf(1499))).toBe(rows.slice(0, 1500).join(''));
+      (await server.upstream()).end();
+      expect(await caller.until(textOf(2999))).toContain(rows.join(''));
+      const { result } = await server.ended(caller);
+      expect(result).toEqual(query === '' ? { streamedBytes: rows.join('').length } : undefined);
+    }
+  },
+);
+
 test('a relay passes each part on without its secrets, and a hang-up reaches the host', async () => {
   await using server = await startStreams();
   await server.put('/secrets/KEY', { value: 'sk-0123456789abcdef', hosts: [server.mock.host] });

@@ -82,10 +82,14 @@ async function streamResponse(response: Response, slot: number): Promise<void> {
   };
   // A stream may be silent for long, and its next chunk would tell of a hang-up too late.
   cancelAtHangUp(slot, cancel);
-  for (let next = await reader.read(); !next.done; next = await reader.read()) {
-    const chunk: unknown = next.value;
-    checkChunk(chunk);
-    if (!(await sendChunk(slot, 'bytes', toBase64(chunk)))) await cancel();
+  try {
+    for (let next = await reader.read(); !next.done; next = await reader.read()) {
+      const chunk: unknown = next.value;
+      checkChunk(chunk);
+      if (!(await sendChunk(slot, 'bytes', toBase64(chunk)))) await cancel();
+    }
+  } finally {
+    await sendChunk(slot, 'drain');
   }
   settle(slot, 'closed');
   await cancelled;

@@ -24,7 +24,7 @@ export const isGenerator = (value: unknown): boolean =>
 /** Resolves with whether the call streams, and its caller still listens. */
 export function sendChunk(
   slot: number,
-  kind: 'open' | 'event' | 'bytes' | 'response',
+  kind: 'open' | 'event' | 'bytes' | 'drain' | 'response',
   text?: string,
 ): Promise<boolean> {
   if (kind === 'event' || kind === 'bytes') noteChunk(slot);
@@ -48,6 +48,7 @@ export async function runGenerator(slot: number, generator: unknown): Promise<un
       else values[values.length] = decode(text);
     }
   } finally {
+    if (isStreamed) await sendChunk(slot, 'drain');
     // A `finally` block may yield too, and the rest of it must still run.
     let step = await apply(end, generator, []);
     while (step.done !== true) step = await apply(next, generator, []);

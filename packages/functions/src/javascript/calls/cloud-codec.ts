@@ -86,6 +86,7 @@ function parseChunk([kind, text]: readonly unknown[]): Chunk {
   if (kind === 'open') return { kind, response: text === undefined ? text : asText(text) };
   if (kind === 'event') return { kind, value: asText(text) };
   if (kind === 'bytes') return { kind, base64: asText(text) };
+  if (kind === 'drain') return { kind };
   return kind === 'response' ? { kind, response: asText(text) } : { kind: 'hang-up' };
 }
 

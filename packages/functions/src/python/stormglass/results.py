@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import binascii
 import sys
+import time
 from collections.abc import Awaitable
 from types import AsyncGeneratorType, GeneratorType
 from typing import TYPE_CHECKING, Any, Callable
@@ -17,6 +18,11 @@ if TYPE_CHECKING:
     from .wire import Wire
 
 _BODY_BYTES_MAX = 16 * 2**20
+# A generator waits for its parts to be sent once it is this far ahead, and then hears of a hang-up.
+_AHEAD_BYTES_MAX = 64 * 1024
+_AHEAD_SECONDS_MAX = 0.01
+# It waits for each of its first parts. The run may still restart before the very first.
+_AWAITED_PARTS = 8
 
 # One for all calls, since the locks and queues in a module's variables belong to a loop.
 _loop: AbstractEventLoop | None = None
@@ -53,13 +59,17 @@ async def _drain_async(parts: Any, take: Callable[[Any], bool]) -> None:
             break
 
 
-def _drain(parts: Any, take: Callable[[Any], bool] | None) -> None:
+def _drain(parts: Any, take: Callable[[Any], bool] | None, sender: _Sender | None = None) -> None:
     """Ends when `take` returns false. Without `take`, it closes a generator that has not begun."""
     try:
-        if take is not None and hasattr(parts, "__anext__"):
-            _run(_drain_async(parts, take))
-        elif take is not None:
-            all(map(take, parts))
+        try:
+            if take is not None and hasattr(parts, "__anext__"):
+                _run(_drain_async(parts, take))
+            elif take is not None:
+                all(map(take, parts))
+        finally:
+            if sender is not None:
+                sender.wait()
     finally:
         if close := getattr(parts, "aclose", None) or getattr(parts, "close", None):
             awaited(close())
@@ -67,6 +77,32 @@ def _drain(parts: Any, take: Callable[[Any], bool] | None) -> None:
 
 def _answer(wire: Wire, *request: object) -> Any:
     return values_of(wire.ask(*request))[0][0]
+
+
+class _Sender:
+    """Passes each part to the worker immediately, and waits for the worker only now and then."""
+
+    def __init__(self, wire: Wire, kind: str) -> None:
+        self._wire = wire
+        self._kind = kind
+        self._count = 0
+        self._ahead_bytes = 0
+        self._deadline = 0.0
+
+    def send(self, part: object) -> bool:
+        """Returns whether the caller still listens, as far as that is known."""
+        self._ahead_bytes += self._wire.send(self._kind, part)
+        self._count += 1
+        may_go_on = self._count > _AWAITED_PARTS and self._ahead_bytes < _AHEAD_BYTES_MAX
+        return (may_go_on and time.monotonic() < self._deadline) or self.wait()
+
+    def wait(self) -> bool:
+        if self._ahead_bytes == 0:
+            return True
+        self._ahead_bytes = 0
+        is_open = _answer(self._wire, "drain")
+        self._deadline = time.monotonic() + _AHEAD_SECONDS_MAX
+        return is_open
 
 
 def _bytes_of(part: object) -> bytes:
@@ -84,9 +120,10 @@ def _respond(response: dict[str, Any], wire: Wire) -> dict[str, Any]:
         raise TypeError("A body in parts is not encoded: yield bytes, and leave out isBase64Encoded.")
     streams = _answer(wire, "respond", head)
     whole, is_text = bytearray(), True
+    sender = _Sender(wire, "write")
 
     def send(part: object) -> bool:
-        return _answer(wire, "write", _bytes_of(part))
+        return sender.send(_bytes_of(part))
 
     def collect(part: object) -> bool:
         nonlocal is_text
@@ -98,7 +135,7 @@ def _respond(response: dict[str, Any], wire: Wire) -> dict[str, Any]:
             )
         return True
 
-    _drain(response["body"], None if streams is None else send if streams else collect)
+    _drain(response["body"], None if streams is None else send if streams else collect, sender)
     if is_text:
         return {**head, "body": whole.decode()}
     return {**head, "body": binascii.b2a_base64(whole, newline=False).decode(), "isBase64Encoded": True}
@@ -113,5 +150,6 @@ def finish(result: Any, wire: Wire) -> Any:
     if result.__class__ not in (GeneratorType, AsyncGeneratorType):
         return result
     is_wanted = _answer(wire, "generate") is not None
-    _drain(result, (lambda value: _answer(wire, "yield", value)) if is_wanted else None)
+    sender = _Sender(wire, "yield")
+    _drain(result, sender.send if is_wanted else None, sender)
     return None

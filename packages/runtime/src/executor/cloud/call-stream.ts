@@ -14,6 +14,7 @@ import { CHUNK_BYTES_MAX } from '../../limits.ts';
 import type { Chunk, CloudReply } from '../../ports/function-host.ts';
 import { isLive, type OutboundAsk, type SentChunk } from '../../protocol/values/outbound.ts';
 import type { Call, Streaming } from '../attempt/local-attempt.ts';
+import { ChunkQueue, type Part } from './chunk-queue.ts';
 
 type Reply = (reply: CloudReply) => void;
 
@@ -21,6 +22,7 @@ interface Ways {
   /** Sends a request to the gateway. `isOpen` is false once the caller has disconnected. */
   readonly ask: (ask: OutboundAsk, then: (isOpen: boolean) => void) => void;
   readonly flush: (reply: Reply) => void;
+  readonly nowUs: () => number;
 }
 
 /** `data: ` and the empty line. */
@@ -65,13 +67,15 @@ export class CallStream implements Streaming {
   bytes: number | undefined;
   readonly #call: Call;
   readonly #ways: Ways;
+  readonly #queue: ChunkQueue;
   #format: 'event' | 'bytes' | undefined;
   /**
    * The response head. It is sent with the first chunk, so that an earlier failure can still become an error
    * response.
    */
   #head: EncodedValue | undefined;
-  #isSending = false;
+  /** A whole response is under way. */
+  #isResponding = false;
   #isListening = false;
   #hasHungUp = false;
   #replyAtHangUp: Reply | undefined;
@@ -79,13 +83,15 @@ export class CallStream implements Streaming {
   constructor(call: Call, ways: Ways) {
     this.#call = call;
     this.#ways = ways;
+    this.#queue = new ChunkQueue(ways.nowUs, (parts, then) => this.#sendParts(parts, then));
   }
 
   onChunk(chunk: Chunk, reply: Reply): void {
     const mode = modeOf(this.#call);
     if (chunk.kind === 'hang-up') this.#awaitHangUp(reply);
-    // Refuse overlapping chunks, since a host that does not wait for replies would fill the server's memory.
-    else if (mode === undefined || this.#isSending) answer(reply, false);
+    else if (mode === undefined || this.#isResponding) answer(reply, false);
+    else if (chunk.kind === 'drain') this.#queue.whenSent((isOpen) => answer(reply, isOpen));
+    else if (this.#queue.isSending && chunk.kind !== this.#format) answer(reply, false);
     else if (chunk.kind === 'open') {
       const { response } = chunk;
       // Do not stream a response that may roll the run back. The scheduler needs the whole response to decide
@@ -99,7 +105,7 @@ export class CallStream implements Streaming {
         this.#sendPart(response === undefined ? NO_EVENT : NO_BYTES, () => reply(NOT_WANTED));
       else answer(reply, opens && isLive(mode));
     } else if (chunk.kind === 'response' && this.#call.commits?.isAllCommitted === true)
-      this.#send(chunk, () => answer(reply, true));
+      this.#sendWhole(chunk, reply);
     else if (mode === 'whole' || mode === 'committed') answer(reply, false);
     else if (chunk.kind === 'response') this.#respond(chunk, reply);
     else if (chunk.kind === this.#format) this.#sendPart(chunk, reply);
@@ -130,6 +136,7 @@ export class CallStream implements Streaming {
   #onHangUp(): void {
     const reply = this.#replyAtHangUp;
     this.#hasHungUp = true;
+    this.#queue.stopRunningAhead();
     this.#replyAtHangUp = undefined;
     if (reply !== undefined) answer(reply, true);
   }
@@ -146,13 +153,26 @@ export class CallStream implements Streaming {
       reply({ status: 'refused', failure: TOO_LARGE });
       return;
     }
-    const response = this.#head;
+    const part = isEvent
+      ? { text: chunk.value, bytes: size + EVENT_FRAME_BYTES }
+      : { text: chunk.base64, bytes: size };
+    this.#queue.add(part, (isOpen) => answer(reply, isOpen));
+  }
+
+  #sendParts(parts: readonly Part[], then: (isOpen: boolean) => void): void {
+    const [text = '', ...rest] = parts.map((part) => part.text);
+    const more = rest.length > 0 ? rest : undefined;
+    const chunk: SentChunk =
+      this.#format === 'event'
+        ? { kind: 'event', value: text, ...(more && { more }) }
+        : { kind: 'bytes', base64: text, response: this.#head, ...(more && { more }) };
     const before = (this.bytes ??= 0);
     this.#head = undefined;
-    this.#send(isEvent ? chunk : { ...chunk, response }, (isOpen) => {
-      if (isOpen) this.bytes = before + size + (isEvent ? EVENT_FRAME_BYTES : 0);
+    this.#noteSent();
+    this.#ways.ask({ type: 'chunk', chunk }, (isOpen) => {
+      if (isOpen) this.bytes = parts.reduce((sum, { bytes }) => sum + bytes, before);
       else this.#onHangUp();
-      answer(reply, isOpen);
+      then(isOpen);
     });
   }
 
@@ -165,7 +185,7 @@ export class CallStream implements Streaming {
       (updates ?? session.starts) !== undefined ||
       this.#mayRollBack(chunk.response) ||
       mayUpdate(definition);
-    const send = (): void => this.#send(chunk, () => answer(reply, true));
+    const send = (): void => this.#sendWhole(chunk, reply);
     if (needsEnd) answer(reply, false);
     else if (!hasChanges(session) && writesWaiting === 0 && callings === undefined) send();
     else {
@@ -181,12 +201,12 @@ export class CallStream implements Streaming {
     this.#call.local.lockedKeys ??= new Set();
   }
 
-  #send(chunk: SentChunk, then: (isOpen: boolean) => void): void {
+  #sendWhole(chunk: Extract<SentChunk, { kind: 'response' }>, reply: Reply): void {
     this.#noteSent();
-    this.#isSending = true;
-    this.#ways.ask({ type: 'chunk', chunk }, (isOpen) => {
-      this.#isSending = false;
-      then(isOpen);
+    this.#isResponding = true;
+    this.#ways.ask({ type: 'chunk', chunk }, () => {
+      this.#isResponding = false;
+      answer(reply, true);
     });
   }
 }

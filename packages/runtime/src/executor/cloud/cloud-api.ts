@@ -519,6 +519,7 @@ export class CloudApi {
     return new CallStream(call, {
       ask: (ask, then) => this.#options.outbound.askCaller(call, ask, then),
       flush: (reply) => this.#afterPuts(call, { type: 'flush' }, reply),
+      nowUs: () => this.#options.ports.clock.nowUs(),
     });
   }
 

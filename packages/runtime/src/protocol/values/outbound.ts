@@ -109,10 +109,13 @@ export const streamMode = z.enum(['live', 'whole', 'early', 'committed', 'head']
 export const isLive = (mode: z.infer<typeof streamMode> | undefined): boolean =>
   mode === 'live' || mode === 'head';
 
+/** The values or bytes of the chunks that follow in the same message. */
+const more = z.array(z.string()).optional();
+
 const sentChunk = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('event'), value: z.string() }),
+  z.object({ kind: z.literal('event'), value: z.string(), more }),
   /** The first chunk carries the response's `{statusCode, headers}`. */
-  z.object({ kind: z.literal('bytes'), base64: z.string(), response: z.string().optional() }),
+  z.object({ kind: z.literal('bytes'), base64: z.string(), response: z.string().optional(), more }),
   z.object({ kind: z.literal('response'), response: z.string() }),
 ]);
 export type SentChunk = z.infer<typeof sentChunk>;
