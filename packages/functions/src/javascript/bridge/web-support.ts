@@ -23,6 +23,7 @@ export type WebServiceName =
   | 'findEncoding'
   | 'encodeBase64'
   | 'decodeBase64'
+  | 'buffer'
   | 'library'
   | ComputingService
   | 'randomBytes'
@@ -35,8 +36,11 @@ let hostServices: CallWebService | undefined;
 
 export function connectWeb(call: CallWebService): void {
   hostServices = call;
-  // Node's modules in an artifact call this. Artifacts are stored, so the operations must stay as they are.
+  // Node's modules in an artifact call these. Artifacts are stored, so the operations must stay as they are.
   Object.defineProperty(globalThis, Symbol.for('stormglass.askHost'), { value: askHost });
+  Object.defineProperty(globalThis, Symbol.for('stormglass.buffer'), {
+    value: (...values: readonly unknown[]) => callService('buffer', ...values),
+  });
 }
 
 /** Throws what Node has thrown. An error with the name of a `DOMException` is a plain one here. */

@@ -34,24 +34,17 @@ class TextEncoder {
 
   encodeInto(input: unknown, into: Uint8Array): { read: number; written: number } {
     const text = String(input);
-    let read = 0;
-    let written = 0;
-    for (const character of text) {
-      const size = sizeOf(character.codePointAt(0) ?? 0);
-      if (written + size > into.length) break;
-      read += character.length;
-      written += size;
-    }
-    into.set(this.encode(text.slice(0, read)));
-    return { read, written };
+    const ascii = bytesOfAscii(text)?.subarray(0, into.length);
+    const bytes =
+      ascii ?? (callService('buffer', 'toBytes', text, 'utf8', into.length) as Uint8Array);
+    into.set(bytes);
+    // Only a full target can have left a character out, and a character has at most four bytes.
+    const mayBeCut = ascii === undefined && bytes.length > into.length - 4;
+    const read = mayBeCut
+      ? (callService('buffer', 'toText', bytes, 'utf8') as string)
+      : (ascii ?? text);
+    return { read: read.length, written: bytes.length };
   }
-}
-
-/** Bytes of one character in UTF-8. */
-function sizeOf(codePoint: number): number {
-  if (codePoint < 0x80) return 1;
-  if (codePoint < 0x8_00) return 2;
-  return codePoint < 0x1_00_00 ? 3 : 4;
 }
 
 const NO_BYTES = new Uint8Array();

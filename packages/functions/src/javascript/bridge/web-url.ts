@@ -47,17 +47,19 @@ function readInit(init: unknown): Pair[] {
 }
 
 /** Private hooks with which `URL` keeps its query and its `searchParams` in step. */
-let followQuery: (parameters: URLSearchParams, change: (query: string) => void) => void;
+let followQuery: (parameters: URLSearchParams, change: () => void) => void;
+let queryOf: (parameters: URLSearchParams) => string;
 let replaceQuery: (parameters: URLSearchParams, query: string) => void;
 
 class URLSearchParams {
   #pairs: Pair[];
-  #onChange: ((query: string) => void) | undefined;
+  #onChange: (() => void) | undefined;
 
   static {
     followQuery = (parameters, change) => {
       parameters.#onChange = change;
     };
+    queryOf = (parameters) => parameters.#text();
     replaceQuery = (parameters, query) => {
       parameters.#pairs = parseQuery(query);
     };
@@ -144,6 +146,10 @@ class URLSearchParams {
   }
 
   toString(): string {
+    return this.#text();
+  }
+
+  #text(): string {
     return this.#pairs.length === 0
       ? ''
       : (callService('formatQuery', this.#pairs.flat()) as string);
@@ -156,7 +162,7 @@ class URLSearchParams {
   }
 
   #changed(): void {
-    this.#onChange?.(this.toString());
+    this.#onChange?.();
   }
 }
 
@@ -174,6 +180,8 @@ function invalid(url: unknown): TypeError {
 
 class URL {
   #parts: readonly string[];
+  /** The parameters, if they have changed since the parts were made. */
+  #changedQuery: URLSearchParams | undefined;
   #parameters: URLSearchParams | undefined;
 
   static canParse(url: unknown, base?: unknown): boolean {
@@ -195,7 +203,7 @@ class URL {
         configurable: true,
         enumerable: true,
         get(this: URL) {
-          return this.#parts[index];
+          return this.#currentParts()[index];
         },
         ...(name === 'origin' ? {} : setter),
       });
@@ -211,20 +219,28 @@ class URL {
   get searchParams(): URLSearchParams {
     if (this.#parameters === undefined) {
       this.#parameters = new URLSearchParams(this.#parts[PARTS.indexOf('search')]);
-      followQuery(this.#parameters, (query) => this.#take('search', query));
+      followQuery(this.#parameters, () => (this.#changedQuery = this.#parameters));
     }
     return this.#parameters;
   }
 
   toString(): string {
-    return this.#parts[0] ?? '';
+    return this.#currentParts()[0] ?? '';
   }
 
   toJSON(): string {
     return this.toString();
   }
 
+  /** Rewrites the URL only when it is read, since many changes of the parameters may come first. */
+  #currentParts(): readonly string[] {
+    if (this.#changedQuery !== undefined) this.#take('search', queryOf(this.#changedQuery));
+    this.#changedQuery = undefined;
+    return this.#parts;
+  }
+
   #change(name: string, value: unknown): void {
+    this.#currentParts();
     this.#take(name, value);
     if (this.#parameters === undefined || (name !== 'search' && name !== 'href')) return;
     replaceQuery(this.#parameters, this.#parts[PARTS.indexOf('search')] ?? '');
@@ -232,7 +248,7 @@ class URL {
 
   /** An invalid value leaves the URL unchanged, except that an invalid `href` throws. */
   #take(name: string, value: unknown): void {
-    const parts = callService('changeUrl', this.toString(), name, wellFormed(value));
+    const parts = callService('changeUrl', this.#parts[0], name, wellFormed(value));
     if (parts === undefined) throw invalid(value);
     this.#parts = parts as readonly string[];
   }

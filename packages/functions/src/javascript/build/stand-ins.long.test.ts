@@ -102,3 +102,42 @@ test('a request of node:https is a fetch, with its text as text', async () => {
   expect(asked).toMatchObject([{ request: { ...sent, redirect: 'manual' } }]);
   expect(result).toEqual([302, { 'set-cookie': ['a'] }, 'ok']);
 });
+
+const ENCODINGS = JSON.stringify(
+  'utf8 UTF-8 hex base64 base64url latin1 binary ascii utf16le ucs2'.split(' '),
+);
+
+test('Buffer converts short, long and malformed input as Node does', async () => {
+  const body = `const { Buffer } = require('buffer'), all = [];
+    const texts = ['', 'tea', 'ab1', '6g61', 'YQ==YQ==', 'Y Q\\n-_*', 'grüße €😀', '\\ud800a\\udc00', '\\ufeffa'];
+    const bytes = [[], [97, 98, 99], [0xef, 0xbb, 0xbf, 97], [0xe2, 0x82], [0xf0, 0x9f, 97, 0xc0, 0x80, 0xed, 0xa0, 0x80, 255]];
+    for (const encoding of ${ENCODINGS}) for (const times of [1, 100]) {
+      for (const text of texts.map((one) => one.repeat(times))) {
+        all.push([...Buffer.from(text, encoding)].join(), Buffer.byteLength(text, encoding));
+        for (const range of [[], [3], [2, 7], [1, 0], [11]]) {
+          const target = Buffer.alloc(13, 1).subarray(2);
+          all.push([encoding, text, range, target.write(text, ...range, encoding), [...target].join()]);
+        }
+      }
+      for (const one of bytes) for (const range of [[], [1], [-1, 2], [2, 1], [1, 9999], [0, -1], ['1', 2.5]]) {
+        const view = Buffer.from([0, ...Array(times).fill(one).flat()]).subarray(1);
+        all.push([encoding, range, escape(view.toString(encoding, ...range))]);
+      }
+    }
+    for (const text of texts) for (const size of [0, 2, 9, 14, 40])
+      all.push(new TextEncoder().encodeInto(text, new Uint8Array(size)));
+    for (const wrong of [() => Buffer.from('ü', 'no'), () => Buffer.from('ü').toString('no'), () => Buffer.alloc(1).write('ü', 2)])
+      try { all.push(wrong()) } catch (error) { all.push(error.name) }
+    return [all, Buffer.isBuffer(Buffer.from('ü')), Buffer.from('ü').buffer.byteLength > 0]`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+});
+
+test('each encoding of Buffer converts 6 MB within the default memory', async () => {
+  const body = `const { Buffer } = require('buffer'), bytes = Buffer.from('grüße '.repeat(750_000));
+    return ${ENCODINGS}.map((encoding) => {
+      const text = bytes.toString(encoding, 8);
+      return [text.length, Buffer.byteLength(text, encoding), Buffer.from(text, encoding).length,
+        Buffer.alloc(6e6).write(text, 8, encoding)];
+    })`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+});

@@ -427,3 +427,16 @@ test('the names that the editor knows are those that a function has', async () =
     [globalNames, memberNames.cloud, memberNames['cloud.lattice']].map((names) => names.toSorted()),
   );
 });
+
+test('a URL is rewritten once for many changes of its parameters, when it is read', async () => {
+  const body = `const url = new URL('http://a/?first#end'), seen = [];
+    for (let at = 0; at < 1500; at += 1) url.searchParams.append('k', at);
+    seen.push(url.search.length, url.href.length);
+    url.searchParams.delete('k');
+    url.hash = 'other';
+    return [...seen, String(url)]`;
+  const expected = await here(body);
+  const rewrites = vi.spyOn(URL.prototype, 'search', 'set');
+  expect(await run(openStage(), body)).toEqual(expected);
+  expect(rewrites).toHaveBeenCalledTimes(2);
+});

@@ -6,6 +6,7 @@
 import { getRandomValues, randomUUID } from 'node:crypto';
 import type { Answer, ComputingService, WebServiceName } from '../bridge/web-support.ts';
 import type { Allowance } from './allowance.ts';
+import { convertWithBuffer } from './buffer-service.ts';
 import { computeWithCrypto } from './crypto/crypto-service.ts';
 import { libraryText } from './web-libraries.ts';
 import { convertWithZlib } from './zlib-service.ts';
@@ -83,6 +84,7 @@ const services = {
   findEncoding: (label) => (isText(label) ? new TextDecoder(label).encoding : undefined),
   encodeBase64: (text) => (isText(text) ? btoa(text) : undefined),
   decodeBase64: (text) => (isText(text) ? atob(text) : undefined),
+  buffer: convertWithBuffer,
   randomBytes,
   randomUuid: () => randomUUID(),
   now: () => performance.now(),

@@ -2,6 +2,7 @@
  * `node:buffer` in an artifact: the library, with the encoding `base64url` and some newer names added.
  */
 import library from 'buffer/';
+import { convertInHost } from './buffer-conversions.ts';
 
 const { Buffer: Bytes } = library;
 const isUrlSafe = (value: unknown): boolean => value === 'base64url';
@@ -28,6 +29,8 @@ Reflect.set(Bytes.prototype, 'toString', function (this: unknown, ...values: rea
   const text = toText.call(this, 'base64', ...values.slice(1));
   return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 });
+
+convertInHost();
 
 const bytesFrom = Bytes.from.bind(Bytes);
 Reflect.set(Bytes, 'from', (...values: readonly unknown[]) => {
