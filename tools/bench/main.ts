@@ -20,6 +20,7 @@ import { measureSpaces } from './measurements/spaces.ts';
 import { measureNeighbours } from './measurements/neighbours.ts';
 import { measureOrders } from './measurements/orders.ts';
 import { measureOverload } from './measurements/overload.ts';
+import { measurePolls } from './measurements/polls.ts';
 import { measurePython } from './measurements/python.ts';
 import { measureRatios } from './measurements/ratios.ts';
 import { measureRelay } from './measurements/relay.ts';
@@ -62,6 +63,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['builds', { does: 'a deploy of 100 functions, beside esbuild', run: measureBuilds }],
   ['streams', { does: '10,000 rows singly, and in chunks of 100', run: measureStreams }],
   ['globals', { does: "web globals and Node's modules, beside Node", run: measureGlobals }],
+  ['polls', { does: 'the requests that idle pages repeat', run: measurePolls }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);

@@ -1,6 +1,7 @@
 /**
  * Conditional requests: `If-Match` and `If-None-Match`.
  */
+import { hash } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
 import { type Failure, type Precondition, versionConflict } from '@stormglass/core';
 import { jsonText, type HttpAnswer } from './answer.ts';
@@ -48,6 +49,20 @@ export const tagged = (
   status: number,
   resource: { readonly etag?: string | undefined },
 ): HttpAnswer => jsonText(status, JSON.stringify(resource), etagHeader(resource.etag));
+
+/**
+ * An answer that pages ask for again and again. A browser then gets 304 until it changes.
+ * @param identity the text on which the tag depends, if a part of the answer does not count as a change
+ */
+export const revalidated = (text: string, identity = text): HttpAnswer =>
+  jsonText(200, text, {
+    ...etagHeader(hash('sha1', identity)),
+    'cache-control': 'private, no-cache',
+  });
+
+/** Whether a GET has this tag in `If-None-Match`, and so needs no body. */
+export const holdsTag = (headers: IncomingHttpHeaders, etag: string): boolean =>
+  conditionalRead(headers, jsonText(200, '', etagHeader(etag))).kind === 'not-modified';
 
 const WEAKENED =
   'The tag in If-Match is weak (W/), and a weak tag never matches. A proxy that compresses answers changes ' +

@@ -14,6 +14,7 @@ import {
 import type { Program } from '@stormglass/control';
 import { type InvocationId, type Key, LWW_WRITER } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
+import { keyTerm } from '../store/block.ts';
 import { readKeyWrites } from './key-writes.ts';
 import {
   eventsOfKey,
@@ -84,6 +85,11 @@ function entryOf(event: StoredEvent, record: RecordOf<'storage.merged' | 'cache.
   };
 }
 
+function runsOf({ versions, writes }: Pick<KeyVersions, 'versions' | 'writes'>): Set<InvocationId> {
+  const moments = [...versions, ...versions.flatMap(({ reads }) => reads), ...writes];
+  return new Set(moments.flatMap(({ invocation }) => invocation ?? []));
+}
+
 class KeyScan {
   readonly #store: BlockStore;
   readonly #query: KeyVersionsQuery;
@@ -124,9 +130,8 @@ class KeyScan {
     const lastUs = entries[limit - 1]?.event.timeUs;
     const nextUs = entries.length > limit ? lastUs : this.#changesTruncatedUs;
     const { writes, updates } = readKeyWrites(this.#store, key, { fromUs: nextUs ?? 0, beforeUs });
-    const moments = [...versions, ...versions.flatMap(({ reads }) => reads), ...writes];
     const programs = new Map<InvocationId, Program>();
-    for (const id of new Set(moments.flatMap(({ invocation }) => invocation ?? []))) {
+    for (const id of runsOf({ versions, writes })) {
       const program = this.#store.find(id)?.run.program;
       if (program !== undefined) programs.set(id, program);
     }
@@ -276,3 +281,17 @@ class KeyScan {
 
 export const readKeyVersions = (store: BlockStore, query: KeyVersionsQuery): KeyVersions =>
   new KeyScan(store, query).page();
+
+/** Whether the blocks from `first` on leave a page as it is: its runs had ended, and none is about the key. */
+export function outlastsBlocks(
+  store: BlockStore,
+  key: Key,
+  page: KeyVersions,
+  first: number,
+): boolean {
+  const terms = (['read', 'change'] as const).map((access) => keyTerm(access, JSON.stringify(key)));
+  return (
+    runsOf(page).values().every((id) => page.programs.has(id)) &&
+    terms.every((term) => store.withTerm(term, first).next().done === true)
+  );
+}

@@ -3,6 +3,7 @@
  * the events of a mark. A search takes the way that reads the fewest blocks.
  */
 import { type FilterMark, marksOf, type RunFilter } from '@stormglass/control';
+import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { nameTerm, triggerTerm } from '../store/block.ts';
 import { accessorsIn, blocksWithKey, type KeyFilter, keyFiltersOf } from './key-filter.ts';
@@ -23,6 +24,8 @@ const RECORDS_PER_EVENTS = 4;
 /** The events of a block cost as much to search as the value ranges of this many blocks. */
 const RANGES_PER_EVENTS = 100;
 const FIRST_STRETCH_BLOCKS = 16;
+/** How many searched texts are remembered. */
+const TEXTS_MAX = 8;
 
 /** The blocks from `last` back to `first` whose value ranges allow a match, some hundred at a time. */
 function* blocksWithin(
@@ -69,11 +72,26 @@ function* recordBlocks(
   }
 }
 
+const ruledOutByStore = new WeakMap<object, LRUCache<string, Set<number>>>();
+
+/** The blocks in which earlier searches have not found the filter's text. An open page repeats its search. */
+function blocksWithoutText(store: BlockStore, filter: RunFilter): Set<number> {
+  const byText = ruledOutByStore.get(store.edition) ?? new LRUCache({ max: TEXTS_MAX });
+  ruledOutByStore.set(store.edition, byText);
+  const key = JSON.stringify([filter.argument, filter.result, filter.masksLinks]);
+  const blocks = byText.get(key) ?? new Set<number>();
+  byText.set(key, blocks);
+  return blocks;
+}
+
 function* byRecord(store: BlockStore, filter: RunFilter, first?: number): Generator<Step> {
   const searches = Object.values(textSearchesOf(filter)).filter((search) => search !== undefined);
+  const ruledOut = searches.length === 0 ? undefined : blocksWithoutText(store, filter);
   for (const block of recordBlocks(store, filter, first)) {
+    if (ruledOut?.has(block) === true) continue;
     const text = searches.length === 0 ? undefined : store.runTextOf(block);
     const mayMatch = text === undefined || searches.every((search) => search.mayBeIn(text));
+    if (!mayMatch) ruledOut?.add(block);
     yield { block, runs: mayMatch ? store.runsOf(block, text).map((run) => ({ run, block })) : [] };
   }
 }

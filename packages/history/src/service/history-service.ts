@@ -2,7 +2,7 @@
  * The operations that the server calls on the history's thread.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { DefinitionKind, RunFilter, RunRecord } from '@stormglass/control';
+import type { DefinitionKind, RunFilter, RunPage, RunRecord } from '@stormglass/control';
 import { type InvocationId, type Key, must, oneAtATime } from '@stormglass/core';
 import { BlockStore } from '../store/block-store.ts';
 import type { Block } from '../store/block.ts';
@@ -12,7 +12,7 @@ import { FileRecords } from '../store/file-records.ts';
 import type { HistoryRecord, RecordName } from '../store/history-records.ts';
 import type { Erasure } from '../forgetting/erase.ts';
 import type { SurveyQuery } from '../forgetting/survey.ts';
-import type { KeyVersionsQuery } from '../keys/key-versions.ts';
+import type { KeyVersions, KeyVersionsQuery } from '../keys/key-versions.ts';
 import {
   addPastValues,
   findPastValue,
@@ -25,6 +25,7 @@ import type { MarkedRun } from '../marks/run-marks.ts';
 import type { KeyPlaces } from '../keys/newest-writes.ts';
 import type { TrafficGraph } from '../traffic/traffic-figures.ts';
 import type { OverviewQuery } from '../traffic/traffic-overview.ts';
+import { RecentAnswers } from './recent-answers.ts';
 import type { TrafficQuery } from '../traffic/traffic-window.ts';
 
 export interface HistorySettings {
@@ -71,6 +72,12 @@ export function makeHistoryService(settings: HistorySettings) {
       const copy = run.firstBlock < store.oldest ? loaded.pinnedTrace(store, run.id) : undefined;
       return then(copy ?? loaded.readTrace(store, run, withKeys), loaded);
     });
+  const recent = {
+    pages: new RecentAnswers<RunPage>(store),
+    marks: new RecentAnswers<ReturnType<Readers['marksOfRuns']>>(store),
+    summaries: new RecentAnswers<ReturnType<Readers['summariesOfRuns']>>(store),
+    keyVersions: new RecentAnswers<KeyVersions>(store),
+  };
   return {
     newest: () => ({
       block: store.newest,
@@ -122,16 +129,27 @@ export function makeHistoryService(settings: HistorySettings) {
     pin: async (id: InvocationId, pinned: boolean) =>
       (await readers()).setPinned(store, id, pinned),
     list: (filter: RunFilter, limit: number) =>
-      search(({ findRuns }) => findRuns(store, filter, limit)),
+      search(({ findRuns }) =>
+        recent.pages.get([filter, limit], () => findRuns(store, filter, limit)),
+      ),
     count: (filter: RunFilter, counted: readonly InvocationId[]) =>
       search(({ countRuns }) => countRuns(store, filter, counted)),
     failures: (after: number) => search(({ failuresAfter }) => failuresAfter(store, after)),
     latest: (dags: readonly string[]) => search(({ latestRuns }) => latestRuns(store, dags)),
-    marks: (runs: readonly MarkedRun[]) => search(({ marksOfRuns }) => marksOfRuns(store, runs)),
+    marks: (runs: readonly MarkedRun[]) =>
+      search(({ marksOfRuns }) => recent.marks.get(runs, () => marksOfRuns(store, runs))),
     summaries: (runs: readonly Pick<MarkedRun, 'id' | 'firstBlock'>[]) =>
-      search(({ summariesOfRuns }) => summariesOfRuns(store, runs)),
+      search(({ summariesOfRuns }) =>
+        recent.summaries.get(runs, () => summariesOfRuns(store, runs)),
+      ),
     keyVersions: (query: KeyVersionsQuery) =>
-      search(({ readKeyVersions }) => readKeyVersions(store, query)),
+      search(({ readKeyVersions, outlastsBlocks }) =>
+        recent.keyVersions.get(
+          query,
+          () => readKeyVersions(store, query),
+          (page, first) => outlastsBlocks(store, query.key, page, first),
+        ),
+      ),
     versionCounts: (keys: readonly string[]) =>
       search(({ countKeyVersions }) => countKeyVersions(store, keys)),
     trace: (run: Pick<RunRecord, 'id' | 'firstBlock'>, withKeys: boolean) =>

@@ -3,7 +3,7 @@
  */
 export { failuresAfter } from '../search/failures.ts';
 export { countRuns, findRuns } from '../search/find-runs.ts';
-export { readKeyVersions } from '../keys/key-versions.ts';
+export { outlastsBlocks, readKeyVersions } from '../keys/key-versions.ts';
 export { countKeyVersions } from '../keys/version-counts.ts';
 export { latestRuns } from '../search/latest-runs.ts';
 export { pinnedRun, pinnedTrace, setPinned } from '../traces/pins.ts';

@@ -93,3 +93,23 @@ test('an operation that cannot evaluate a precondition refuses it', async () => 
   expect(run.json()).toMatchObject({ status: 400, detail: expect.stringContaining('If-Match') });
   expect((await server.send('GET', '/api/v1/invocations')).json().invocations).toEqual([]);
 });
+
+test.each(['/api/v1/keys/k/history?limit=5', '/api/v1/invocations'])(
+  '%s is sent again only after a change',
+  async (url) => {
+    await using server = await makeTestApp();
+    const source = "export default (cloud) => cloud.put('k', Math.random())";
+    await server.send('PUT', '/api/v1/functions/f', { source });
+    const run = async () => {
+      await server.send('POST', '/api/v1/functions/f/invocations', {});
+      await server.settled();
+    };
+    await run();
+    const { headers } = await server.send('GET', url);
+    const poll = () => server.send('GET', url, undefined, { 'if-none-match': headers.etag });
+    expect(headers['cache-control']).toBe('private, no-cache');
+    expect(await poll()).toMatchObject({ statusCode: 304, body: '' });
+    await run();
+    expect((await poll()).statusCode).toBe(200);
+  },
+);

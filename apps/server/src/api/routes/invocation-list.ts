@@ -11,7 +11,7 @@ import {
 } from '@stormglass/control';
 import { allLevels, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
-import { jsonText } from '../../http/answer.ts';
+import { NOT_MODIFIED, revalidated, revalidationHeader } from '../../http/preconditions.ts';
 import { queryEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { cursorText, pageQuery } from '../../http/page-query.ts';
 import { loadRunSummaries } from './run-summaries.ts';
@@ -167,10 +167,11 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       'results of more than 2,000 characters are left out; get the single invocation to see ' +
       'them. There are more results as long as the answer has a `cursor`, even after a page ' +
       'that is not full.',
+    headers: [revalidationHeader],
     query: listQuery,
     hasFilters: true,
     isCompressed: true,
-    answers: { 200: { description: 'One page.', schema: invocationList } },
+    answers: { 200: { description: 'One page.', schema: invocationList }, ...NOT_MODIFIED },
     problems: [],
     handle: async (
       { caller },
@@ -204,7 +205,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
       );
       const next = page.reached === 0 ? undefined : String(page.reached);
       const tail = JSON.stringify({ cursor: next, total, history: status }).slice(1);
-      return jsonText(200, `{"invocations":[${texts.join(',')}],${tail}`);
+      return revalidated(`{"invocations":[${texts.join(',')}],${tail}`);
     },
   });
 }

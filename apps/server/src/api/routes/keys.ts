@@ -1,6 +1,7 @@
 /**
  * `/api/v1/keys`. A key may contain any characters, slashes included, percent-encoded or not.
  */
+import type { IncomingHttpHeaders } from 'node:http';
 import {
   keyBody,
   keyDetail,
@@ -17,6 +18,7 @@ import {
   containing,
   dependenciesOf,
   etagOf,
+  isDeleted,
   fail,
   isKey,
   type Key,
@@ -56,7 +58,9 @@ import { cursorOf, keyOf, keyPageQuery } from '../../http/key-page-query.ts';
 import { pageQuery } from '../../http/page-query.ts';
 import {
   conflictAnswer,
+  holdsTag,
   NOT_MODIFIED,
+  revalidated,
   preconditionHeaders,
   preconditionOf,
   revalidationHeader,
@@ -133,17 +137,23 @@ const getKey = (
 /** The tag follows the value. A browser's cache would show an outdated `version` and `dependencies`. */
 const NOT_CACHED = { 'cache-control': 'no-store' };
 
-async function readKey({ cluster }: ServerContext, key: Key, replica?: 'any'): Promise<HttpAnswer> {
+/** @param headers of a GET, which may have the value already */
+async function readKey(
+  { cluster }: ServerContext,
+  key: Key,
+  replica?: 'any',
+  headers: IncomingHttpHeaders = {},
+): Promise<HttpAnswer> {
   const found = await getKey(cluster, key, replica);
   if (!found.ok) return refuseFailure(found.failure);
   const capsule = found.value;
-  const text = capsule && (await valueInSlices(capsule));
-  return capsule === undefined || text === undefined
-    ? missingKey(key)
-    : jsonText(200, detailText(key, capsule, text), {
-        ...etagHeader(etagOf(capsule)),
-        ...NOT_CACHED,
-      });
+  if (capsule === undefined || isDeleted(capsule)) return missingKey(key);
+  const etag = etagOf(capsule);
+  const head = { ...etagHeader(etag), ...NOT_CACHED };
+  // This answer becomes a 304, so its text is not made.
+  if (holdsTag(headers, etag)) return jsonText(200, '', head);
+  const text = await valueInSlices(capsule);
+  return text === undefined ? missingKey(key) : jsonText(200, detailText(key, capsule, text), head);
 }
 
 /** With an `Idempotency-Key` the write happens once, and retries get the same answer. */
@@ -231,8 +241,8 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     query: readQuery,
     answers: { 200: { description: 'The key.', schema: keyDetail }, ...NOT_MODIFIED },
     problems: ['key-not-found', 'unavailable'],
-    handle: ({ param }, { replica }) =>
-      checkKey(param('key')) ?? readKey(context, param('key'), replica),
+    handle: ({ param, headers }, { replica }) =>
+      checkKey(param('key')) ?? readKey(context, param('key'), replica, headers),
   });
   const versions = queryEndpoint({
     method: 'GET',
@@ -244,8 +254,9 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
     description:
       'If a key whose name ends in `/history` exists, this address reads that key unless ' +
       '`limit` is given.',
+    headers: [revalidationHeader],
     query: pageQuery,
-    answers: { 200: { description: 'One page.', schema: keyHistory } },
+    answers: { 200: { description: 'One page.', schema: keyHistory }, ...NOT_MODIFIED },
     problems: ['key-not-found', 'unavailable'],
     handle: async ({ param }, page) => {
       const key = param('key').slice(0, -HISTORY_SUFFIX.length);
@@ -257,7 +268,11 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
       const history = await historyOfKey(context, key, capsule, page);
       const isUnknown =
         history.versions.length === 0 && (page.cursor ?? history.cursor) === undefined;
-      return isUnknown ? missingKey(key) : json(200, history);
+      if (isUnknown) return missingKey(key);
+      const text = JSON.stringify(history);
+      // A version that the history lacks has the time of the request.
+      const [newest] = history.versions;
+      return revalidated(text, newest?.unrecorded === true ? text.replace(newest.at, '') : text);
     },
   });
   const run: Endpoint['run'] = async (request) => {

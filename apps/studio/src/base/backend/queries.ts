@@ -32,6 +32,11 @@ function problemOf(error: Error | null): Problem | undefined {
 export const reloadQueries = (backend: Backend): Promise<void> =>
   whileBusy(queryClientOf(backend).invalidateQueries());
 
+/** The last good value of a request that is on the screen. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the key decides the type
+export const loadedValueOf = <T extends Loaded>(backend: Backend, key: QueryKey): T | undefined =>
+  queryClientOf(backend).getQueryData<T>(key);
+
 /** The last good value stays while there is a problem. */
 export function useRequest<T extends Loaded>(
   key: QueryKey,
