@@ -11,6 +11,7 @@ import { measureCluster } from './measurements/cluster.ts';
 import { compareCompositions } from './evaluations/composition-table.ts';
 import { measureCounter } from './measurements/counter.ts';
 import { measureDeploys } from './measurements/deploys.ts';
+import { measureForgetting } from './measurements/forgetting.ts';
 import { measureGlobals } from './measurements/globals.ts';
 import { measureGrowth } from './measurements/growth.ts';
 import { measureMerges } from './measurements/merges.ts';
@@ -64,6 +65,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['streams', { does: '10,000 rows singly, and in chunks of 100', run: measureStreams }],
   ['globals', { does: "web globals and Node's modules, beside Node", run: measureGlobals }],
   ['polls', { does: 'the requests that idle pages repeat', run: measurePolls }],
+  ['forgetting', { does: 'one key behind few and many unrelated runs', run: measureForgetting }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);

@@ -1,7 +1,9 @@
 /**
  * Past runs in SQLite, and the traffic that is counted from them.
  */
-export { LATE_KINDS, linksOf, matcherOf, type RunLinks, Touches } from './forgetting/key-choice.ts';
+export { reach, type Way, waysOf } from './forgetting/run-ways.ts';
+export { isLateKind } from './store/run-names.ts';
+export { isLinked, linksOf, matcherOf, type RunLinks, Touches } from './forgetting/key-choice.ts';
 export type { IndexRows } from './forgetting/query-touches.ts';
 export { keyStateText } from './keys/key-state-text.ts';
 export type { KeyVersions } from './keys/key-versions.ts';

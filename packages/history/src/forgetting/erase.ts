@@ -6,12 +6,18 @@ import { hasRunFailed, retryIdOf, type RunRecord, runText } from '@stormglass/co
 import { copyOfText, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
 import { type BlockStore, termsOfRun } from '../store/block-store.ts';
 import { compress } from '../store/database.ts';
-import { NO_KEY, type PastValue, pastValueNames, removePastValues } from '../store/past-values.ts';
+import {
+  NO_KEY,
+  type PastValue,
+  pastValueNames,
+  type PastValueOwners,
+  removePastValues,
+} from '../store/past-values.ts';
 import { eventsWith, parseLine, type StoredEvent } from '../store/stored-events.ts';
 import { pinnedIds, pinnedTrace } from '../traces/pins.ts';
 import { type KeyChoice, keyOfEvent, matcherOf } from './key-choice.ts';
 import { outlineOf } from './run-outline.ts';
-import { blocksWithKeys, keyFinderOf } from './survey.ts';
+import { blocksWithKeys, keyFinderOf, oldestFirst } from './survey.ts';
 
 /** The fields of an event about a key that have its value, or a part of it. */
 const VALUE_FIELDS: ReadonlySet<string> = new Set([
@@ -45,9 +51,10 @@ function changedLines(
 function* erasePastValues(
   store: BlockStore,
   isErased: (name: Omit<PastValue, 'text'>) => boolean,
+  among?: PastValueOwners,
 ): Generator<undefined> {
   const { database } = store;
-  for (const names of pastValueNames(database)) {
+  for (const names of pastValueNames(database, among)) {
     database.erasing(() => removePastValues(database, names.filter(isErased)));
     yield;
   }
@@ -84,13 +91,11 @@ export interface Erasure extends KeyChoice {
 
 /** A run that stays keeps its events about the keys, without their values: its effects are read from them. */
 export function* erase(store: BlockStore, erasure: Erasure): Generator<undefined, void> {
-  const { database, oldest: first, newest: last } = store;
+  const { database, newest: last } = store;
   const runs = new Set(erasure.runs);
   const [isChosen, hasKey] = [matcherOf(erasure), keyFinderOf(erasure)];
   const withKeys = blocksWithKeys(store, erasure);
-  const withEvents = store.withAnyTerm(
-    erasure.runs.flatMap(termsOfRun).map((term) => ({ term, first, last })),
-  );
+  const withEvents = store.withAnyOf(erasure.runs.flatMap(termsOfRun));
   const linesOf = ({ seq, kind, invocation, text, record }: StoredEvent): readonly string[] => {
     const event = record();
     const head = `${seq} ${event.at} ${kind} ${invocation ?? '-'}`;
@@ -103,7 +108,9 @@ export function* erase(store: BlockStore, erasure: Erasure): Generator<undefined
   const unfound = new Set(runs);
   const firstBlocks = new Set<number>();
   const withRecords = new Set<number>();
-  for (const block of store.filled(last)) {
+  const mayHaveRecords =
+    runs.size === 0 ? [] : oldestFirst(store.withRecordsOf(erasure.runs), store.withoutNames());
+  for (const block of mayHaveRecords) {
     for (const { id, firstBlock } of store.allRunsOf(block).filter((run) => runs.has(run.id))) {
       unfound.delete(id);
       firstBlocks.add(firstBlock);
@@ -111,12 +118,11 @@ export function* erase(store: BlockStore, erasure: Erasure): Generator<undefined
     }
     yield;
   }
-  for (const block of store.filled(last)) {
-    if (
-      unfound.size === 0 &&
-      ![firstBlocks, withRecords, withEvents, withKeys].some((blocks) => blocks.has(block))
-    )
-      continue;
+  const affected =
+    unfound.size === 0
+      ? oldestFirst(firstBlocks, withRecords, withEvents, withKeys)
+      : store.filled(last);
+  for (const block of affected) {
     const clocks = store.clocksOf(block);
     const events = changedLines(store, block, (line) => {
       if (runs.has(runOfLine(line))) return [];
@@ -131,8 +137,10 @@ export function* erase(store: BlockStore, erasure: Erasure): Generator<undefined
     database.erasing(() => eraseInPin(store, id, runs, isChosen));
     yield;
   }
-  yield* erasePastValues(store, ({ key, etag }) =>
-    key === NO_KEY ? runs.has(runOfResponse(etag)) : isChosen(key),
+  yield* erasePastValues(
+    store,
+    ({ key, etag }) => (key === NO_KEY ? runs.has(runOfResponse(etag)) : isChosen(key)),
+    erasure.prefixes.length > 0 ? undefined : erasure,
   );
   database.emptyLog();
 }

@@ -4,6 +4,7 @@
 import type { EventRecord } from '@stormglass/contract';
 import { hasRunEnded, hasRunFailed, type RunRecord } from '@stormglass/control';
 import { copyOfText, type InvocationId, type Key, segmentOfId } from '@stormglass/core';
+import { namesOf, type RunNames } from '../store/run-names.ts';
 import { type IndexRows, QueryTouches } from './query-touches.ts';
 
 export interface KeyChoice {
@@ -21,48 +22,29 @@ export const keyOfEvent = (event: EventRecord): Key | undefined =>
   /^(?:cache|storage)\./u.test(event.kind) && 'key' in event ? event.key : undefined;
 
 /** The other runs that a run's record names. */
-export interface RunLinks {
+export interface RunLinks extends RunNames {
   readonly id: InvocationId;
   readonly target: Pick<RunRecord['program'], 'kind' | 'name'>;
   readonly hasEnded: boolean;
   readonly hasFailed: boolean;
-  /** Its earlier runs, and the run that it handles or that handles it. */
-  readonly family: readonly InvocationId[];
-  /** The run that has started it, or whose failure a trigger has given it. */
-  readonly parent: InvocationId | undefined;
-  /** The key whose values a key trigger with `on` has given it, which it need not read. */
-  readonly changedKey: Key | undefined;
 }
 
-/** The start of the value that a failure trigger gives. */
-const FAILURE_ARGUMENT = /\{"invocation":"(?<id>[\w-]+)"/u;
-
-/** The start of the value that a key trigger with `on` gives. */
-const CHANGE_ARGUMENT = /\{"key":(?<key>"(?:[^"\\]|\\.)*"),"cause":/u;
+export const isLinked = ({ family, parent }: RunLinks): boolean =>
+  family.length > 0 || parent !== undefined;
 
 /** Copies the strings, because a slice would keep its whole block in memory. */
 export function linksOf(run: RunRecord): RunLinks {
-  const { retryOf, firstRun, handles, handledBy } = run.related ?? {};
-  const failedRun =
-    run.trigger === undefined ? undefined : FAILURE_ARGUMENT.exec(run.arguments)?.groups?.['id'];
-  const key =
-    run.trigger === undefined ? undefined : CHANGE_ARGUMENT.exec(run.arguments)?.groups?.['key'];
-  const parent = run.startedBy ?? failedRun;
+  const { family, parent, changedKey } = namesOf(run);
   return {
     id: copyOfText(run.id),
     target: { kind: run.program.kind, name: copyOfText(run.program.name) },
     hasEnded: hasRunEnded(run),
     hasFailed: hasRunFailed(run),
-    family: [retryOf, firstRun, handles, handledBy].flatMap((id) =>
-      id === undefined ? [] : copyOfText(id),
-    ),
+    family: family.map(copyOfText),
     parent: parent && copyOfText(parent),
-    changedKey: key && String(JSON.parse(key)),
+    changedKey,
   };
 }
-
-/** The kinds of events that {@link Touches.noteLate} looks at. */
-export const LATE_KINDS = ['keys.queried', 'invocation.resumed'] as const;
 
 /** The uses of the chosen keys, as the events tell them. */
 export class Touches {

@@ -1,21 +1,16 @@
 /**
- * Reads a history for a forgetting: who has touched the keys, and how runs are linked. Neither a prefix nor a
- * link has an index, so all blocks are read, in steps.
+ * Reads a history for a forgetting: who has touched the keys, and how runs are linked. It works in steps.
+ * A prefix has no index, so for a prefix all blocks are read.
  */
 import type { InvocationId, Key } from '@stormglass/core';
 import type { BlockStore } from '../store/block-store.ts';
 import { keyTerm } from '../store/block.ts';
 import { findPastValue, NO_KEY, pastValueNames } from '../store/past-values.ts';
+import { LATE_KINDS } from '../store/run-names.ts';
 import { eventsWith, parseLine } from '../store/stored-events.ts';
 import { pinnedIds, pinnedRun, pinnedTrace } from '../traces/pins.ts';
-import {
-  type KeyChoice,
-  LATE_KINDS,
-  linksOf,
-  matcherOf,
-  type RunLinks,
-  Touches,
-} from './key-choice.ts';
+import { type KeyChoice, matcherOf, type RunLinks, Touches } from './key-choice.ts';
+import { LinkSearch } from './link-search.ts';
 import type { IndexRows } from './query-touches.ts';
 
 export interface SurveyQuery extends KeyChoice {
@@ -24,14 +19,17 @@ export interface SurveyQuery extends KeyChoice {
   /** When the keys were deleted, in milliseconds since 1970. */
   readonly deletedAtMs: number;
   readonly rows: readonly IndexRows[];
+  /** The links of runs that the history does not have yet. They may lead to runs that it has. */
+  readonly unrecorded: readonly RunLinks[];
 }
 
 export interface Survey {
   readonly touchers: readonly InvocationId[];
   readonly keys: readonly Key[];
-  /** The links of the touchers, of the runs asked for, and of every run that has a link or has failed. */
+  /** The links of the touchers, of the runs asked for, and of at least the runs that are linked to those. */
   readonly links: readonly RunLinks[];
   readonly untraced: number;
+  readonly areAllUntracedCounted: boolean;
   /** See {@link Touches}. */
   readonly resumes: Touches['resumes'];
 }
@@ -51,14 +49,17 @@ export function keyFinderOf(choice: KeyChoice): (text: string) => boolean {
 export function blocksWithKeys(
   store: BlockStore,
   { keys, prefixes }: KeyChoice,
-): Pick<ReadonlySet<number>, 'has'> {
-  if (prefixes.length > 0) return { has: () => true };
-  const { oldest: first, newest: last } = store;
-  const terms = keys.flatMap((key) =>
-    (['read', 'change'] as const).map((access) => keyTerm(access, JSON.stringify(key))),
+): ReadonlySet<number> {
+  if (prefixes.length > 0) return new Set(store.filled());
+  return store.withAnyOf(
+    keys.flatMap((key) =>
+      (['read', 'change'] as const).map((access) => keyTerm(access, JSON.stringify(key))),
+    ),
   );
-  return store.withAnyTerm(terms.map((term) => ({ term, first, last })));
 }
+
+export const oldestFirst = (...sets: readonly Iterable<number>[]): readonly number[] =>
+  [...new Set(sets.flatMap((blocks) => [...blocks]))].toSorted((a, b) => a - b);
 
 /** The events have only the start of a long value, so this also reads the keys' past. */
 function* noteLate(
@@ -66,16 +67,20 @@ function* noteLate(
   choice: KeyChoice,
   touches: Touches,
   pins: readonly InvocationId[],
+  blocks: readonly number[],
 ): Generator<undefined> {
   const isChosen = matcherOf(choice);
-  for (const names of pastValueNames(store.database)) {
+  for (const names of pastValueNames(
+    store.database,
+    choice.prefixes.length > 0 ? undefined : choice,
+  )) {
     for (const { key, etag } of names.filter((row) => row.key !== NO_KEY && isChosen(row.key))) {
       const state = findPastValue(store.database, key, etag);
       if (state !== undefined) touches.queries.noteState(JSON.parse(state));
     }
     yield;
   }
-  for (const block of store.filled(store.newest)) {
+  for (const block of blocks) {
     for (const kind of LATE_KINDS)
       for (const { record } of eventsWith(store, block, ` ${kind} `)) touches.noteLate(record());
     yield;
@@ -91,8 +96,8 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
   const [hasKey, blocks] = [keyFinderOf(query), blocksWithKeys(store, query)];
   const { newest } = store;
   const pins = pinnedIds(store, Infinity, Infinity);
-  for (const block of store.filled(newest)) {
-    if (!blocks.has(block)) continue;
+  const unindexed = query.prefixes.length > 0 ? [...blocks] : store.withoutNames();
+  for (const block of oldestFirst(blocks)) {
     const clocks = store.clocksOf(block);
     for (const line of store.eventsOf(block).split('\n').filter(hasKey))
       for (const { record, timeUs } of parseLine(line, block, clocks))
@@ -103,29 +108,18 @@ export function* survey(store: BlockStore, query: SurveyQuery): Generator<undefi
     for (const event of pinnedTrace(store, id)?.events ?? []) touches.note(event, false);
     yield;
   }
-  yield* noteLate(store, query, touches, pins);
-  const wanted = new Set([...touches.runs, ...query.runs]);
-  const links = new Map<InvocationId, RunLinks>();
-  let untraced = 0;
-  const isChosen = matcherOf(query);
-  const note = (run: RunLinks): void => {
-    if (run.changedKey !== undefined && isChosen(run.changedKey)) wanted.add(run.id);
-    if (wanted.has(run.id) || run.hasFailed || run.family.length > 0 || run.parent !== undefined)
-      links.set(run.id, run);
-  };
-  for (const block of store.filled(newest)) {
-    for (const run of store.allRunsOf(block)) {
-      if (!run.isTraced) untraced += 1;
-      note(linksOf(run));
-    }
-    yield;
-  }
-  for (const run of pins.flatMap((id) => pinnedRun(store, id) ?? [])) note(linksOf(run));
+  yield* noteLate(store, query, touches, pins, oldestFirst(unindexed, store.withAnyOf(LATE_KINDS)));
+  const search = new LinkSearch(store, query, [...touches.runs, ...query.runs], newest);
+  yield* search.read(unindexed);
+  for (const run of pins.flatMap((id) => pinnedRun(store, id) ?? [])) search.note(run, Infinity);
+  yield* search.follow(query.unrecorded, touches.resumes);
+  const areAllUntracedCounted = yield* search.countUntraced();
   return {
     touchers: [...touches.runs],
     keys: [...touches.keys],
-    links: [...links.values()],
-    untraced,
+    links: search.links,
+    untraced: search.untraced,
+    areAllUntracedCounted,
     resumes: touches.resumes,
   };
 }

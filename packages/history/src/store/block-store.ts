@@ -35,6 +35,9 @@ const CACHED_LENGTH_MAX = 8 * 1024 * 1024;
 /** Room is made for more than the next block, so that most appends drop nothing. */
 const FREED_BYTES_MAX = 1024 * 1024;
 
+/** Among the terms of a block that {@link Block.hasNames}. No term has this hash. */
+const HAS_NAMES = -1;
+
 export const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGMENT);
 
 /** A block with events of the run has one of these terms, unless it is the run's first. */
@@ -108,6 +111,7 @@ export class BlockStore {
       ...new Set([
         ...[...block.terms, ...keyTermsOf(events)].map((term) => crc32(term)),
         ...hashesOf(closed?.terms),
+        ...(block.hasNames ? [HAS_NAMES] : []),
       ]),
     ];
     const lastOrdinal = Math.max(block.lastOrdinal, this.lastOrdinalAt(id));
@@ -285,6 +289,45 @@ export class BlockStore {
         select.all(JSON.stringify(hashes), segment).map(({ block }) => Number(block)),
       ),
     );
+  }
+
+  /** Like {@link withAnyTerm}, in all blocks. */
+  withAnyOf(terms: readonly string[]): ReadonlySet<number> {
+    const { oldest: first, newest: last } = this;
+    return this.withAnyTerm(Array.from(new Set(terms), (term) => ({ term, first, last })));
+  }
+
+  /** The blocks that lack the terms of `run-names.ts`, and so have to be read for them. */
+  withoutNames(): readonly number[] {
+    return this.database
+      .statement(
+        `SELECT id FROM blocks
+         WHERE NOT EXISTS (
+           SELECT 1 FROM terms
+           WHERE segment = id / ${BLOCKS_PER_SEGMENT} AND hash = ${HAS_NAMES} AND block = id
+         ) AND EXISTS (
+           SELECT 1 FROM contents WHERE contents.id = blocks.id AND (length(runs) > 0 OR length(events) > 0)
+         )`,
+      )
+      .all()
+      .map(({ id }) => Number(id));
+  }
+
+  /** The blocks that may have a record of one of these runs. */
+  withRecordsOf(ids: readonly InvocationId[]): ReadonlySet<number> {
+    const blocks = new Set(this.withAnyOf(ids.filter(isNoteId).map(endTerm)));
+    const sorted = ids.filter((id) => !isNoteId(id)).toSorted();
+    const ranges = this.database
+      .statement(
+        'SELECT id, min_id, max_id FROM blocks WHERE max_id >= ? AND min_id <= ? ORDER BY min_id',
+      )
+      .all(sorted[0] ?? null, sorted.at(-1) ?? null);
+    let at = 0;
+    for (const { id, min_id: min, max_id: max } of ranges) {
+      while (at < sorted.length - 1 && String(sorted[at]) < String(min)) at += 1;
+      if (String(sorted[at]) <= String(max)) blocks.add(Number(id));
+    }
+    return blocks;
   }
 
   /** The blocks from `first` to `last` that may have events of the run, oldest first. */

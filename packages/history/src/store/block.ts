@@ -2,6 +2,7 @@
  * The unit in which the history is written and forgotten: the events of some milliseconds, and the runs
  * that ended in them. Blocks are indexed instead of runs, so that a run costs little more than its text.
  */
+import { crc32 } from 'node:zlib';
 import {
   HIT_SEPARATOR,
   HitNumbers,
@@ -22,6 +23,7 @@ import {
   runPieces,
   type RunRecord,
 } from '@stormglass/control';
+import { addTermsOfNames, isLateKind, NAMES_INDEXED_TERM } from './run-names.ts';
 import { type EventsHead, storedParts } from './stored-parts.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 
@@ -39,6 +41,8 @@ export interface Block {
   readonly programs: ReadonlyMap<string, number>;
   /** Search terms. The history's thread adds the terms for keys. */
   readonly terms: readonly string[];
+  /** The terms include those of `run-names.ts`. A machine of another release may close parts without them. */
+  readonly hasNames: boolean;
   readonly runs: Chunks;
   /**
    * Lines of `seq at kind invocation json`. A run line has the `seq` of its first event, and the numbers of
@@ -164,6 +168,11 @@ const JOINED_LENGTH_MAX = 256 * 1024;
 /** Closed parts count less, since they cost the server's thread far less. Larger blocks are fewer. */
 const CLOSED_LENGTH_SHARE = 1 / 4;
 
+const NAMES_INDEXED_HASH = crc32(NAMES_INDEXED_TERM);
+
+const hasNamesMark = ({ buffer, byteOffset, length }: Uint8Array): boolean =>
+  length > 0 && new DataView(buffer, byteOffset).getUint32(0, true) === NAMES_INDEXED_HASH;
+
 const joinBounds = (a: RunBounds | undefined, b: RunBounds): RunBounds =>
   a === undefined
     ? b
@@ -190,6 +199,7 @@ export class RunIndex {
     for (const worker of run.workers) this.terms.add(worker);
     if (run.trigger !== undefined) this.terms.add(triggerTerm(run.trigger));
     if (run.name !== undefined) this.terms.add(nameTerm(run.name));
+    addTermsOfNames(this.terms, run);
     const isNote = isNoteId(id);
     if (isNote) this.terms.add(endTerm(id));
     this.bounds = joinBounds(this.bounds, {
@@ -223,6 +233,7 @@ export class OpenBlock {
   /** Characters of runs and events so far. */
   length = 0;
   #needsSync = false;
+  #hasNames = true;
   readonly #started = new Set<InvocationId>();
   readonly #terms = new Set<string>();
   readonly #index = new RunIndex();
@@ -254,6 +265,7 @@ export class OpenBlock {
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
     if (kind === 'cluster.changed') this.#terms.add(WORKER_END_TERM);
+    else if (isLateKind(kind)) this.#terms.add(kind);
     const text = line === undefined ? entry.rawText() : line.head + this.#numbers.write(line.hits);
     const stored = eventLineOf(seq - entry.count + 1, entry, text);
     this.#events.add(stored);
@@ -283,6 +295,7 @@ export class OpenBlock {
     for (const { closed } of batches) {
       this.#closedEvents.push(closed.bytes);
       this.#closedTerms.push(closed.terms);
+      this.#hasNames &&= hasNamesMark(closed.terms);
       for (const period of closed.periods) this.#terms.add(periodTerm(period));
     }
     this.length += length * CLOSED_LENGTH_SHARE;
@@ -292,6 +305,7 @@ export class OpenBlock {
     this.#closedRuns.push(closed.bytes);
     for (const period of closed.periods) this.#firstBlocks.set(period, firstBlockOf(period));
     this.#index.addClosed(closed);
+    this.#hasNames &&= closed.terms[0] === NAMES_INDEXED_TERM;
     this.runs += closed.count;
     this.length += closed.length * CLOSED_LENGTH_SHARE;
   }
@@ -303,6 +317,7 @@ export class OpenBlock {
       bounds: this.#index.bounds,
       programs: this.#index.programs,
       terms: [...this.#terms, ...this.#index.terms],
+      hasNames: this.#hasNames,
       closed: {
         runs: storedParts([...this.#firstBlocks], this.#closedRuns),
         events: storedParts(this.#groups, this.#closedEvents),

@@ -23,6 +23,7 @@ import {
 import { must } from '@stormglass/core';
 import { eventLineOf, keyTermsOfLines, RunIndex } from './block.ts';
 import { compress, decompress } from './database.ts';
+import { isLateKind, NAMES_INDEXED_TERM } from './run-names.ts';
 import { type EventsHead, partsOf, type RunsHead } from './stored-parts.ts';
 
 /** The `firstBlock` of a closed record. Blocks count from 1. */
@@ -40,7 +41,8 @@ function termsOf(entries: readonly LogEntry[]): Uint8Array {
   const withoutPeriod = [...ids].flatMap((id) =>
     id === undefined || periodOfInvocation(id) !== undefined ? [] : id,
   );
-  const terms = [...withoutPeriod, ...keyTermsOfLines([lines])];
+  const kinds = new Set(entries.map(({ kind }) => kind).filter(isLateKind));
+  const terms = [NAMES_INDEXED_TERM, ...kinds, ...withoutPeriod, ...keyTermsOfLines([lines])];
   const hashes = Buffer.alloc(terms.length * HASH_BYTES);
   for (const [at, term] of terms.entries()) hashes.writeUInt32LE(crc32(term), at * HASH_BYTES);
   return hashes;
@@ -68,7 +70,7 @@ export function closeRuns(runs: readonly RunRecord[]): ClosedRuns {
     .join(RECORD_SEPARATOR);
   return {
     bytes: compressed(text),
-    terms: [...index.terms],
+    terms: [NAMES_INDEXED_TERM, ...index.terms],
     periods: [...new Set(runs.flatMap(({ id }) => periodOfInvocation(id) ?? []))],
     count: runs.length,
     length: text.length,

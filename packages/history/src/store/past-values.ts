@@ -1,7 +1,7 @@
 /**
  * Replaced values on disk, in a ring that takes a fixed share of the history's budget.
  */
-import type { Key } from '@stormglass/core';
+import type { InvocationId, Key } from '@stormglass/core';
 import { compress, type Database, decompress } from './database.ts';
 
 const BUDGET_SHARE = 1 / 16;
@@ -67,18 +67,54 @@ export function findPastValue(database: Database, key: Key, etag: string): strin
 /** Requests and responses are past values of the empty name, which no route of keys can ask for. */
 export const NO_KEY = '';
 
-/** The names of all values, in steps that cost little. */
-export function* pastValueNames(database: Database): Generator<readonly Omit<PastValue, 'text'>[]> {
+/** Keys with their replaced values, and runs with their requests and responses. */
+export interface PastValueOwners {
+  readonly keys: readonly Key[];
+  readonly runs?: readonly InvocationId[];
+}
+
+const NAMES_PER_STEP = 2_000;
+/** Sorts after every character of a tag. */
+const AFTER_ALL = '\u{10FFFF}';
+
+const nameOf = ({ key, etag }: Record<string, unknown>) => ({
+  key: String(key),
+  etag: String(etag),
+});
+
+/**
+ * The names of all values, in steps that cost little.
+ * @param among limits them to these keys, and to the tags that begin with the ids of these runs
+ */
+export function* pastValueNames(
+  database: Database,
+  among?: PastValueOwners,
+): Generator<readonly Omit<PastValue, 'text'>[]> {
   if (!hasTable(database)) return;
+  if (among !== undefined) {
+    yield* namesAmong(database, among);
+    return;
+  }
   const select = database.statement(
-    'SELECT position, key, etag FROM past_values WHERE position > ? ORDER BY position LIMIT 2000',
+    `SELECT position, key, etag FROM past_values WHERE position > ? ORDER BY position LIMIT ${NAMES_PER_STEP}`,
   );
   for (
     let rows = select.all(-1);
     rows.length > 0;
     rows = select.all(rows.at(-1)?.['position'] ?? null)
   )
-    yield rows.map(({ key, etag }) => ({ key: String(key), etag: String(etag) }));
+    yield rows.map(nameOf);
+}
+
+function* namesAmong(database: Database, { keys, runs = [] }: PastValueOwners) {
+  const select = database.statement(
+    'SELECT key, etag FROM past_values WHERE key = ? AND etag >= ? AND etag < ?',
+  );
+  const starts = [...keys.map((key) => [key, '']), ...runs.map((id) => [NO_KEY, id])];
+  for (let at = 0; at < starts.length; at += NAMES_PER_STEP)
+    yield starts
+      .slice(at, at + NAMES_PER_STEP)
+      .flatMap(([key = '', start = '']) => select.all(key, start, start + AFTER_ALL).map(nameOf));
 }
 
 /** Call inside a transaction. */

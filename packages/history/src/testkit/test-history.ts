@@ -24,6 +24,8 @@ export interface PlannedRun {
   readonly endsAfter?: number;
   /** How many blocks after its start its reads are logged. */
   readonly readsAfter?: number;
+  /** Replaces fields of the run's record. */
+  readonly record?: Partial<RunRecord>;
 }
 
 const BLOCK_MS = 100;
@@ -112,6 +114,7 @@ export function fillHistory(runs: readonly PlannedRun[], runsPerBlock: number) {
       name: run.name,
       arguments: JSON.stringify({ node: run.arguments }),
       ...{ outputField: 'result', output: ['1'] },
+      ...run.record,
     });
   }
   const store = new BlockStore(database);

@@ -22,7 +22,8 @@ import {
 } from '@stormglass/core';
 import {
   type IndexRows,
-  LATE_KINDS,
+  isLateKind,
+  isLinked,
   linksOf,
   matcherOf,
   type RunHistory,
@@ -72,7 +73,8 @@ const CLOCK_JUMPED =
 const IN_STATISTICS =
   "PostgreSQL's statistics may still have samples of keys and values. The machines remove them once no long transaction, such as a dump, reads sg_records, and only if their user owns that table.";
 
-const untracedText = (count: number): string =>
+const untracedText = (count: number, isExact: boolean): string =>
+  (isExact ? '' : 'At least ') +
   `${count.toLocaleString('en')} kept ${count === 1 ? 'run is' : 'runs are'} untraced. If such a run has touched ` +
   'these keys, it is missing here. Find it by its arguments, and forget it by its id.';
 
@@ -159,7 +161,7 @@ export class Forgetter {
     const warnings = [
       ...(areTriggered ? [] : [TRIGGERED_LATER]),
       ...(found.untraced > 0 && keys.length + prefixes.length > 0
-        ? [untracedText(found.untraced)]
+        ? [untracedText(found.untraced, found.areAllUntracedCounted)]
         : []),
       ...((cluster.wallClock?.jumpedAheadMs?.() ?? 0) > CLOCK_OFF_MS_MIN ? [CLOCK_JUMPED] : []),
       ...(cluster.hasStatistics?.() === true ? [IN_STATISTICS] : []),
@@ -251,8 +253,12 @@ export class Forgetter {
     await Promise.all([cluster.whenLogged(), runs.whenReported()]);
     // Taken first, because a run leaves the memory when the history has it.
     const unrecorded = await runs.unrecorded();
-    const surveyed = await history.eraser()?.survey({ ...choice, runs: named, deletedAtMs });
-    const { touchers, keys, links, untraced, resumes } =
+    const query = { ...choice, runs: named, deletedAtMs };
+    const linked = unrecorded
+      .map(linksOf)
+      .filter((one) => isLinked(one) || one.changedKey !== undefined);
+    const surveyed = await history.eraser()?.survey({ ...query, unrecorded: linked });
+    const { touchers, keys, links, untraced, areAllUntracedCounted, resumes } =
       surveyed ?? (await this.#surveyLog(choice, deletedAtMs));
     // Runs may have begun or ended during the survey.
     const byId = new Map(
@@ -288,6 +294,7 @@ export class Forgetter {
       failed: erased.filter((id) => byId.get(id)?.hasFailed === true),
       unknown: named.filter((id) => !byId.has(id)),
       untraced: untraced + unrecorded.filter(({ isTraced }) => !isTraced).length,
+      areAllUntracedCounted,
     };
   }
 
@@ -304,7 +311,7 @@ export class Forgetter {
       if (entry === undefined) continue;
       const event = recordOf(seq, entry);
       touches.note(event, originMs + entry.at / 1_000 >= deletedAtMs);
-      if (LATE_KINDS.some((kind) => kind === event.kind)) late.push(event);
+      if (isLateKind(event.kind)) late.push(event);
     }
     for (const event of late) touches.noteLate(event);
     return {
@@ -312,6 +319,7 @@ export class Forgetter {
       keys: [...touches.keys],
       links: [],
       untraced: 0,
+      areAllUntracedCounted: true,
       resumes: touches.resumes,
     };
   }

@@ -3,7 +3,7 @@
  * (docs/operating/forgetting.md#other-peoples-runs).
  */
 import type { InvocationId } from '@stormglass/core';
-import type { RunLinks } from '@stormglass/history';
+import { reach, type RunLinks, type Way, waysOf } from '@stormglass/history';
 
 export type WhyGone = 'named' | 'touched' | 'family' | 'started' | 'shared-starter';
 export type WhyKept = 'unfinished' | 'to-do' | 'shared-starter' | 'starter' | 'resumer';
@@ -29,37 +29,9 @@ export interface Closure {
   readonly unfinished: readonly InvocationId[];
 }
 
-type Way = (id: InvocationId) => readonly InvocationId[];
-
-function wayOver(pairs: Iterable<readonly [InvocationId, InvocationId]>): Way {
-  const byFirst = Map.groupBy(pairs, ([from]) => from);
-  return (id) => byFirst.get(id)?.map(([, to]) => to) ?? [];
-}
-
-function reach(start: Iterable<InvocationId>, ...ways: readonly Way[]): Set<InvocationId> {
-  const reached = new Set(start);
-  // A set's iteration takes what is added meanwhile.
-  for (const id of reached) for (const way of ways) for (const next of way(id)) reached.add(next);
-  return reached;
-}
-
-function waysOf({ links, resumes }: ClosureFacts) {
-  const all = [...links.values()];
-  const family = all.flatMap(({ id, family: others }) =>
-    others.map((other) => [id, other] as const),
-  );
-  const started = all.flatMap(({ id, parent }) => (parent ? [[parent, id] as const] : []));
-  return {
-    relatives: wayOver([...family, ...family.map(([id, other]) => [other, id] as const)]),
-    children: wayOver(started),
-    starters: wayOver(started.map(([parent, id]) => [id, parent])),
-    resumers: wayOver(resumes),
-  };
-}
-
 export function closureOf(facts: ClosureFacts): Closure {
   const { links, toDo, isOwnOnly } = facts;
-  const { relatives, children, starters, resumers } = waysOf(facts);
+  const { relatives, children, starters, resumers } = waysOf([...links.values()], facts.resumes);
   const [named, touchers] = [new Set(facts.named), new Set(facts.touchers)];
   const direct = reach(named.union(touchers), relatives);
   const leadingToHers = reach(direct, relatives, starters);
