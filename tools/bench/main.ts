@@ -4,6 +4,7 @@
  */
 import { abandonable, runAndExit } from './harness/runner.ts';
 import { refusalsSoFar } from './harness/until-taken.ts';
+import { measureBodies } from './measurements/bodies.ts';
 import { measureBuilds } from './measurements/builds.ts';
 import { measureChats } from './measurements/chats.ts';
 import { measureClass } from './measurements/class.ts';
@@ -66,6 +67,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['globals', { does: "web globals and Node's modules, beside Node", run: measureGlobals }],
   ['polls', { does: 'the requests that idle pages repeat', run: measurePolls }],
   ['forgetting', { does: 'one key behind few and many unrelated runs', run: measureForgetting }],
+  ['bodies', { does: 'bodies with millions of fields or items', run: measureBodies }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);

@@ -5,6 +5,7 @@
 import { isUtf8 } from 'node:buffer';
 import {
   fail,
+  type Failure,
   isJsonType,
   ownMemberOf,
   parseExactJson,
@@ -62,6 +63,18 @@ export function kindOfContent(contentType: string): 'json' | 'urlencoded' | 'mul
 /** `request` and `body` are two more levels. */
 const DEPTH_MAX = VALUE_DEPTH_MAX - 1;
 
+/** The objects and arrays of a JSON body. Each takes about a hundred bytes of memory. */
+const CONTAINERS_MAX = 1_000_000;
+/** The fields and items of a JSON body. 16 MB of usual records have fewer. */
+const MEMBERS_MAX = 2_000_000;
+
+const TOO_MANY_PARTS: Failure = {
+  type: 'body-too-large',
+  detail:
+    `A JSON body may have at most ${CONTAINERS_MAX.toLocaleString('en')} objects and arrays, and ` +
+    `${MEMBERS_MAX.toLocaleString('en')} fields and items. Send it in parts.`,
+};
+
 /** By its value, what a byte of UTF-8 takes in a JSON string. */
 const ESCAPED_BYTES = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte < 0x80 ? JSON.stringify(String.fromCodePoint(byte)).length - 2 : 1,
@@ -96,8 +109,12 @@ export function keyOf(value: unknown): string | undefined {
 
 function parseJson(text: string | undefined): Result<unknown> {
   if (text === undefined) return fail({ type: 'malformed-json', detail: 'The body is not UTF-8.' });
-  const parsed = parseJsonText(text, DEPTH_MAX);
+  const parsed = parseJsonText(text, DEPTH_MAX, {
+    containersMax: CONTAINERS_MAX,
+    membersMax: MEMBERS_MAX,
+  });
   if (parsed.ok) return succeed(parsed.value);
+  if (parsed.cause === 'size') return fail(TOO_MANY_PARTS);
   if (parsed.cause === 'number') return succeed(parseExactJson(text.replace(/^\uFEFF/u, '')));
   const type = parsed.cause === 'depth' ? 'invalid-request' : 'malformed-json';
   return fail({ type, detail: `The body ${parsed.reason}` });

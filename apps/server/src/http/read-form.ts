@@ -4,6 +4,7 @@
 import { isUtf8 } from 'node:buffer';
 import {
   getMultipartBoundary,
+  MaxPartsExceededError,
   type MultipartPart,
   parseMultipart,
 } from '@remix-run/multipart-parser';
@@ -20,7 +21,17 @@ export type FormEntry = readonly [name: string, value: string | FormFile];
 /** The types of a part that is a field unless it has a file name. */
 const FIELD_TYPE = /^(?:$|text\/|application\/(?:[^\s;]*(?:json|xml)|x-www-form-urlencoded)\b)/iu;
 
+const FIELDS_MAX = 100_000;
+/** A part of a multipart form has headers, and takes far longer to read than a field. */
+const PARTS_MAX = 10_000;
+
 class UnreadableForm extends Error {}
+
+const tooMany = (kind: string, limit: number): Result<never> =>
+  fail({
+    type: 'body-too-large',
+    detail: `A ${kind} form may have at most ${limit.toLocaleString('en')} fields. Send it in parts.`,
+  });
 
 /** Bytes of no stated character set are UTF-8 if they can be, and else what older senders use. */
 function decode(bytes: Uint8Array, stated: string | undefined): string {
@@ -41,6 +52,7 @@ function orRefusal(read: () => FormEntry[]): Result<FormEntry[]> {
   try {
     return succeed(read());
   } catch (error) {
+    if (error instanceof MaxPartsExceededError) return tooMany('multipart', PARTS_MAX);
     const isNamed = error instanceof UnreadableForm;
     const detail = isNamed ? error.message : 'The body is not a valid multipart form.';
     return fail({ type: 'invalid-request', detail });
@@ -60,6 +72,8 @@ const unescaped = (text: string): Buffer =>
 
 export function readUrlEncoded(bytes: Buffer, contentType: string): Result<FormEntry[]> {
   const text = bytes.toString('latin1');
+  if (text.split('&', FIELDS_MAX + 1).length > FIELDS_MAX)
+    return tooMany('URL-encoded', FIELDS_MAX);
   const isPlain = isUtf8(bytes) && isUtf8(unescaped(text));
   // HTML's own field, or PayPal's. The second may also be a field like any other.
   const inField = /(?:^|&)_?charset_?=([\w-]+)/u.exec(isPlain ? '' : text)?.[1];
@@ -108,8 +122,8 @@ export function readMultipart(bytes: Buffer, contentType: string): Result<FormEn
   return orRefusal(() => {
     const boundary = getMultipartBoundary(contentType);
     if (boundary === null) throw new UnreadableForm('The multipart form has no boundary.');
-    // The limit of the whole body is the only one.
-    const limits = { maxFileSize: Infinity, maxTotalSize: Infinity, maxParts: Infinity };
+    // The whole body has a limit on its bytes.
+    const limits = { maxFileSize: Infinity, maxTotalSize: Infinity, maxParts: PARTS_MAX };
     const charset = charsetIn(contentType);
     return Array.from(parseMultipart(bytes, { boundary, ...limits }), (part) =>
       entryOf(part, charset),

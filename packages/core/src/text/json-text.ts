@@ -10,11 +10,21 @@ import { placeIn } from './text-place.ts';
 /** `reason` is a predicate to which the caller adds a subject: "The body" + " is empty." */
 interface RefusedJson {
   readonly ok: false;
-  readonly cause: 'syntax' | 'number' | 'depth';
+  readonly cause: 'syntax' | 'number' | 'depth' | 'size';
   readonly reason: string;
 }
 
 export type ParsedJson = { readonly ok: true; readonly value: unknown } | RefusedJson;
+
+/** Parsing takes memory for each part of a text, however short the part is. */
+interface JsonLimits {
+  /** Objects and arrays. */
+  readonly containersMax: number;
+  /** Fields and items, beyond the first of each object or array. */
+  readonly membersMax: number;
+}
+
+const NO_LIMITS: JsonLimits = { containersMax: Infinity, membersMax: Infinity };
 
 /** A double preserves every number with up to this many digits. */
 const EXACT_DIGITS_MAX = 15;
@@ -31,6 +41,7 @@ function lossOf(literal: string): string | undefined {
 }
 
 const QUOTE = 0x22;
+const COMMA = 0x2c;
 const BACKSLASH = 0x5c;
 const isDigit = (code: number): boolean => code >= 0x30 && code <= 0x39;
 const isExponent = (code: number): boolean => code === 0x45 || code === 0x65;
@@ -49,11 +60,11 @@ function skipString(text: string, start: number): number {
   return at + 1;
 }
 
-/** Finds the problems that `JSON.parse` accepts silently: deep nesting and lost precision. */
-function scan(text: string, depthMax: number): { isTooDeep: boolean; loss: string | undefined } {
-  let depth = 0;
+/** Finds the problems that `JSON.parse` accepts silently: deep nesting, size and lost precision. */
+function scan(text: string, depthMax: number, { containersMax, membersMax }: JsonLimits) {
+  let [depth, containers, commas] = [0, 0, 0];
   let loss: string | undefined;
-  for (let at = 0; at < text.length && depth <= depthMax;) {
+  for (let at = 0; at < text.length && depth <= depthMax && containers <= containersMax;) {
     const start = at;
     let code = text.charCodeAt(at);
     let hasExponent = false;
@@ -65,11 +76,18 @@ function scan(text: string, depthMax: number): { isTooDeep: boolean; loss: strin
       }
       if (hasExponent || at - start > EXACT_DIGITS_MAX) loss ??= lossOf(text.slice(start, at));
     } else {
-      depth += depthStep(code);
+      const step = depthStep(code);
+      depth += step;
+      if (step > 0) containers += 1;
+      else if (code === COMMA) commas += 1;
       at = code === QUOTE ? skipString(text, at) : at + 1;
     }
   }
-  return { isTooDeep: depth > depthMax, loss };
+  return {
+    isTooDeep: depth > depthMax,
+    isTooLarge: containers > containersMax || commas > membersMax,
+    loss,
+  };
 }
 
 function syntaxReason(text: string): string {
@@ -82,10 +100,11 @@ function syntaxReason(text: string): string {
  * An entry named `__proto__` is plain data, because `JSON.parse` creates own properties.
  * @param depthMax the deepest nesting of arrays and objects allowed
  */
-export function parseJsonText(marked: string, depthMax = Infinity): ParsedJson {
+export function parseJsonText(marked: string, depthMax = Infinity, limits = NO_LIMITS): ParsedJson {
   const text = marked.startsWith('\uFEFF') ? marked.slice(1) : marked;
-  const { isTooDeep, loss } = scan(text, depthMax);
+  const { isTooDeep, isTooLarge, loss } = scan(text, depthMax, limits);
   if (isTooDeep) return { ok: false, cause: 'depth', reason: 'is nested too deeply. Flatten it.' };
+  if (isTooLarge) return { ok: false, cause: 'size', reason: 'has too many parts.' };
   try {
     const value: unknown = JSON.parse(text);
     if (loss === undefined) return { ok: true, value };
