@@ -24,6 +24,19 @@ import {
   withoutComments,
 } from '../base/user-text.mjs';
 
+/** The server's limit, which it would report without a file. It allows a definition two levels more. */
+const [DEPTH_MAX, DEPTH_SPARE] = [500, 2];
+
+/**
+ * @param {unknown} value
+ * @param {number} levels
+ * @returns {boolean}
+ */
+const isDeeperThan = (value, levels) =>
+  typeof value === 'object' &&
+  value !== null &&
+  (levels === 0 || Object.values(value).some((inner) => isDeeperThan(inner, levels - 1)));
+
 /** @typedef {{ sha256: string, bytes: number }} Blob */
 
 /** @type {Map<string, { state: string, blob: Blob }>} By full path, so that a watched model is read once. */
@@ -209,6 +222,10 @@ export class FolderReader {
   object(path) {
     if (this.kindOf(path) !== 'file') return {};
     const object = this.#objects.get(path) ?? parseJsonObject(this.#json(path), path);
+    if (!this.#objects.has(path) && isDeeperThan(object, DEPTH_MAX + DEPTH_SPARE))
+      throw unreadable(`This is nested more than ${DEPTH_MAX} levels deep. Flatten it.`, {
+        file: path,
+      });
     this.#objects.set(path, object);
     return object;
   }

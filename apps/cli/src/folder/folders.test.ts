@@ -672,3 +672,12 @@ test.each([
   expect(site.project.jsx).toEqual(jsx && { '': jsx, 'page.tsx': jsx });
   expect(site.packages?.hono).toBe(jsx?.importSource && '^4');
 });
+
+test('a file that is nested too deeply is named', () => {
+  const withDepth = (levels: number) => () =>
+    read(folderWith({ 'dags/deep.json': `{"nodes":${'['.repeat(levels)}${']'.repeat(levels)}}` }));
+  expect(withDepth(501)).not.toThrow();
+  expect(withDepth(502)).toThrow(
+    expect.objectContaining({ problem: expect.objectContaining({ file: 'dags/deep.json' }) }),
+  );
+});

@@ -36,6 +36,19 @@ interface FieldProblem {
   readonly message: string;
 }
 
+const KILOBYTE = 1024;
+
+/** The size of a string or an array that is too long, and its limit, unless the schema has its own words. */
+function excessOf(issue: z.core.$ZodIssue, value: unknown): string | undefined {
+  if (issue.code !== 'too_big' || !issue.message.startsWith('Too big')) return undefined;
+  if (typeof value !== 'string' && !Array.isArray(value)) return undefined;
+  const limit = Number(issue.maximum);
+  const unit = typeof value === 'string' ? 'characters' : 'items';
+  return unit === 'characters' && limit >= 64 * KILOBYTE && limit % KILOBYTE === 0
+    ? `has ${Math.ceil(value.length / KILOBYTE).toLocaleString('en')} KB, and the limit is ${(limit / KILOBYTE).toLocaleString('en')} KB`
+    : `has ${value.length.toLocaleString('en')} ${unit}, and the limit is ${limit.toLocaleString('en')}`;
+}
+
 function fieldProblems(
   issue: z.core.$ZodIssue,
   input: unknown,
@@ -51,6 +64,8 @@ function fieldProblems(
       message: adviceOnRemovedField(key) ?? message,
     }));
   }
+  const excess = isSecret ? undefined : excessOf(issue, valueAt(input, issue.path));
+  if (excess !== undefined) return [{ field: pointer(issue.path), message: excess }];
   const expected = issue.message
     .replace(/^Invalid (?:input|option|string|key in record): /u, '')
     .replace(/, received .*$/u, '')

@@ -9,6 +9,7 @@ import type { Socket } from 'node:net';
 import { sendProblem } from '../../http/answer.ts';
 import { problemOf, problemFor } from '../../http/problem-document.ts';
 import { STATUS_CODES } from '../../http/node-http.ts';
+import { BUNDLE_REMEDY } from '../../http/read-body.ts';
 import { DISCARDED_BYTES_MAX } from '../../http/receive-request.ts';
 
 export const BODY_BYTES_MAX = 16 * 1024 * 1024;
@@ -36,11 +37,14 @@ export function mediaTypeDetail({ headers, routeOptions }: FastifyRequest): stri
   return `A body must be application/json or application/msgpack${source}; got ${came}.`;
 }
 
-export function bodyTooLarge({ headers }: FastifyRequest): Failure {
+export function bodyTooLarge({ headers, routeOptions }: FastifyRequest): Failure {
   const bytes = Number(headers['content-length']);
   const came = Number.isFinite(bytes) ? `this body has ${(bytes / MEGABYTE).toFixed(1)} MB` : '';
   const limit = `A body may have at most ${BODY_BYTES_MAX / MEGABYTE} MB`;
-  const remedy = 'PUT large values into keys in parts, and pass {"$ref": key}.';
+  const remedy =
+    routeOptions.url?.endsWith('/bundles') === true
+      ? BUNDLE_REMEDY
+      : 'PUT large values into keys in parts, and pass {"$ref": key}.';
   return { type: 'body-too-large', detail: `${limit}${came && `, ${came}`}. ${remedy}` };
 }
 
