@@ -291,7 +291,9 @@ export function outlastsBlocks(
 ): boolean {
   const terms = (['read', 'change'] as const).map((access) => keyTerm(access, JSON.stringify(key)));
   return (
-    runsOf(page).values().every((id) => page.programs.has(id)) &&
+    runsOf(page)
+      .values()
+      .every((id) => page.programs.has(id)) &&
     terms.every((term) => store.withTerm(term, first).next().done === true)
   );
 }

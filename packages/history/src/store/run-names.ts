@@ -1,5 +1,5 @@
 /**
- * The other runs and the key that a run's record names, and the search terms by which a forgetting finds them.
+ * The other runs and the key that a run's record names, and the search terms for them.
  */
 import type { RunRecord } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';

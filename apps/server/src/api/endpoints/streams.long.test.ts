@@ -110,7 +110,7 @@ test.each([
   ['a Response', 'new Response(rows(fails))', (row: number) => `${row},`],
 ])(
   '%s sends many quick rows in order, before it waits and before it ends',
-  async (_, made, textOf) => {
+  async (_what, made, textOf) => {
     await using server = await startStreams();
     const code = `async function* rows(fails) {
     for (let row = 0; row < 3000; row += 1) {

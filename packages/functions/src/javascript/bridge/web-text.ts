@@ -82,6 +82,23 @@ function unfinished(bytes: Uint8Array): number {
   return 0;
 }
 
+const MULTI_BYTE = /^(?:gb|big5|euc-|shift_jis)/u;
+/** In those encodings, a byte below this is always a character of its own. */
+const TRAIL_BYTE_MIN = 0x30;
+
+/** The last offset at which a new decoder would go on as the old one does. */
+function restartIn(bytes: Uint8Array, encoding: string): number {
+  if (encoding === 'utf-8') return bytes.length - unfinished(bytes);
+  // This encoding has modes, which last until the next escape sequence.
+  if (encoding === 'iso-2022-jp') return 0;
+  if (MULTI_BYTE.test(encoding)) return bytes.findLastIndex((byte) => byte < TRAIL_BYTE_MIN) + 1;
+  if (!encoding.startsWith('utf-16')) return bytes.length;
+  const end = bytes.length - (bytes.length % 2);
+  const highByte = bytes[encoding === 'utf-16le' ? end - 1 : end - 2] ?? 0;
+  const isLeadSurrogate = (highByte & 0xfc) === 0xd8;
+  return isLeadSurrogate ? end - 2 : end;
+}
+
 class TextDecoder {
   readonly #encoding: string;
   readonly #fatal: boolean;
@@ -146,16 +163,21 @@ class TextDecoder {
         { code: 'ERR_ENCODING_INVALID_ENCODED_DATA' },
       );
     }
-    if (isStream) this.#retain(bytes, text);
+    if (isStream) this.#retain(bytes, text, ignoreBOM);
     return text.slice(before);
   }
 
-  /** For UTF-8, retains only an incomplete last character. For other encodings, retains all bytes. */
-  #retain(bytes: Uint8Array, text: string): void {
-    const isUtf8 = this.#encoding === 'utf-8';
-    this.#pending = bytes.slice(isUtf8 ? bytes.length - unfinished(bytes) : 0);
-    this.#emittedLength = isUtf8 ? 0 : text.length;
-    this.#isBegun = isUtf8 && text.length > 0;
+  /** Retains the bytes from which decoding can begin again. */
+  #retain(bytes: Uint8Array, text: string, hadBegun: boolean): void {
+    const start = restartIn(bytes, this.#encoding);
+    this.#pending = bytes.slice(start);
+    this.#isBegun = hadBegun || start > 0;
+    const isUnfinished = this.#encoding === 'utf-8' || start === bytes.length;
+    const emitted =
+      start === 0 || isUnfinished
+        ? text
+        : callService('decodeText', this.#pending, this.#encoding, false, true, true);
+    this.#emittedLength = isUnfinished ? 0 : String(emitted).length;
   }
 }
 

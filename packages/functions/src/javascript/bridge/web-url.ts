@@ -29,11 +29,7 @@ const wellFormed = (value: unknown): string => String(value).toWellFormed();
 
 function parseQuery(text: string): Pair[] {
   const query = text.startsWith('?') ? text.slice(1) : text;
-  const texts = query === '' ? [] : (callService('parseQuery', query) as string[]);
-  return Array.from({ length: texts.length / 2 }, (_, index) => [
-    texts[index * 2] ?? '',
-    texts[index * 2 + 1] ?? '',
-  ]);
+  return query === '' ? [] : (JSON.parse(callService('parseQuery', query) as string) as Pair[]);
 }
 
 function readInit(init: unknown): Pair[] {
@@ -166,10 +162,13 @@ class URLSearchParams {
   }
 }
 
+const partsIn = (lines: unknown): readonly string[] | undefined =>
+  typeof lines === 'string' ? lines.split('\n') : undefined;
+
 const parse = (url: unknown, base: unknown): readonly string[] | undefined =>
-  callService('parseUrl', wellFormed(url), base === undefined ? undefined : wellFormed(base)) as
-    | readonly string[]
-    | undefined;
+  partsIn(
+    callService('parseUrl', wellFormed(url), base === undefined ? undefined : wellFormed(base)),
+  );
 
 function invalid(url: unknown): TypeError {
   return Object.assign(new TypeError(`Invalid URL: ${String(url).slice(0, 200)}`), {
@@ -248,9 +247,9 @@ class URL {
 
   /** An invalid value leaves the URL unchanged, except that an invalid `href` throws. */
   #take(name: string, value: unknown): void {
-    const parts = callService('changeUrl', this.#parts[0], name, wellFormed(value));
+    const parts = partsIn(callService('changeUrl', this.#parts[0], name, wellFormed(value)));
     if (parts === undefined) throw invalid(value);
-    this.#parts = parts as readonly string[];
+    this.#parts = parts;
   }
 }
 

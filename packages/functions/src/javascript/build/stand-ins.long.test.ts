@@ -1,12 +1,12 @@
 /**
  * Node's modules in an artifact, beside Node's own.
  */
-import { generateKeyPairSync } from 'node:crypto';
+import crypto, { generateKeyPairSync } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { createIsolateHost } from '../host/isolate-host.ts';
 import { NODE_EXPORTS, planFunction } from '../host/analyze-function.ts';
 import type { CallListener, Outcome } from '@stormglass/runtime';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { CODE_PATHS } from './testkit/code-paths.ts';
 import { bundle } from './bundle.ts';
 
@@ -110,7 +110,8 @@ const ENCODINGS = JSON.stringify(
 test('Buffer converts short, long and malformed input as Node does', async () => {
   const body = `const { Buffer } = require('buffer'), all = [];
     const texts = ['', 'tea', 'ab1', '6g61', 'YQ==YQ==', 'Y Q\\n-_*', 'grüße €😀', '\\ud800a\\udc00', '\\ufeffa'];
-    const bytes = [[], [97, 98, 99], [0xef, 0xbb, 0xbf, 97], [0xe2, 0x82], [0xf0, 0x9f, 97, 0xc0, 0x80, 0xed, 0xa0, 0x80, 255]];
+    const bytes = [[], [97, 98, 99], [0xef, 0xbb, 0xbf, 97], [0xe2, 0x82],
+      [0xf0, 0x9f, 97, 0xc0, 0x80, 0xed, 0xa0, 0x80, 255]];
     for (const encoding of ${ENCODINGS}) for (const times of [1, 100]) {
       for (const text of texts.map((one) => one.repeat(times))) {
         all.push([...Buffer.from(text, encoding)].join(), Buffer.byteLength(text, encoding));
@@ -126,7 +127,8 @@ test('Buffer converts short, long and malformed input as Node does', async () =>
     }
     for (const text of texts) for (const size of [0, 2, 9, 14, 40])
       all.push(new TextEncoder().encodeInto(text, new Uint8Array(size)));
-    for (const wrong of [() => Buffer.from('ü', 'no'), () => Buffer.from('ü').toString('no'), () => Buffer.alloc(1).write('ü', 2)])
+    for (const wrong of [() => Buffer.from('ü', 'no'), () => Buffer.from('ü').toString('no'),
+      () => Buffer.alloc(1).write('ü', 2)])
       try { all.push(wrong()) } catch (error) { all.push(error.name) }
     return [all, Buffer.isBuffer(Buffer.from('ü')), Buffer.from('ü').buffer.byteLength > 0]`;
   expect(await inArtifact(body)).toEqual(await inNode(body));
@@ -140,4 +142,18 @@ test('each encoding of Buffer converts 6 MB within the default memory', async ()
         Buffer.alloc(6e6).write(text, 8, encoding)];
     })`;
   expect(await inArtifact(body)).toEqual(await inNode(body));
+});
+
+test('a cipher in many parts begins again only when the host has forgotten it', async () => {
+  const body = `const { createCipheriv } = require('crypto'), key = Buffer.alloc(16);
+    const create = () => createCipheriv('aes-128-gcm', key, key), cipher = create().setAAD(key), parts = [];
+    for (let at = 0; at < 500; at += 1) {
+      if (at === 250) for (let other = 0; other < 64; other += 1) create();
+      parts.push(cipher.update('part ' + at));
+    }
+    return Buffer.concat([...parts, cipher.final(), cipher.getAuthTag()]).toString('hex')`;
+  const expected = await inNode(body);
+  using created = vi.spyOn(crypto, 'createCipheriv');
+  expect(await inArtifact(body)).toEqual(expected);
+  expect(created).toHaveBeenCalledTimes(1 + 64 + 1);
 });

@@ -70,7 +70,7 @@ test('two processes serve a hundred builds with several packages, and none is re
 
 test('builds that come one after the other share a process once it sees their packages', async () => {
   const { build, processes } = buildersWith();
-  for (const [at, name] of [...'abcde'].entries()) await build(name, FOLDERS[at % 2]);
+  for (const [at, name] of ['a', 'b', 'c', 'd', 'e'].entries()) await build(name, FOLDERS[at % 2]);
   expect(processes).toEqual([['a'], ['b', 'c', 'd', 'e']]);
 });
 

@@ -440,3 +440,25 @@ test('a URL is rewritten once for many changes of its parameters, when it is rea
   expect(await run(openStage(), body)).toEqual(expected);
   expect(rewrites).toHaveBeenCalledTimes(2);
 });
+
+test.each([
+  ['utf-8', [0xef, 0xbb, 0xbf, 0x61, 0xf0, 0x9f, 0x98, 0x80, 0xe2, 0x82, 0x20]],
+  ['latin1', [0xe4, 0x80, 0x61]],
+  ['utf-16le', [0xff, 0xfe, 0x3d, 0xd8, 0x00, 0xde, 0x61, 0x00]],
+  ['utf-16be', [0xfe, 0xff, 0xd8, 0x3d, 0xde, 0x00, 0x00, 0x61]],
+  ['shift_jis', [0x93, 0x5c, 0x93, 0xfa, 0x61, 0x0a]],
+  ['gb18030', [0x81, 0x30, 0x81, 0x30, 0xd6, 0xd0, 0x20]],
+])('a stream of %s is decoded in any parts, and each byte only a few times', async (name, unit) => {
+  const body = `const bytes = Uint8Array.from(Array(200).fill(${JSON.stringify(unit)}).flat());
+    return [1, 2, 5, 64].map((size) => {
+      const decoder = new TextDecoder('${name}');
+      let text = '';
+      for (let at = 0; at < bytes.length; at += size)
+        text += decoder.decode(bytes.subarray(at, at + size), { stream: true });
+      return text + decoder.decode();
+    })`;
+  const whole = new TextDecoder(name).decode(Uint8Array.from(Array(200).fill(unit).flat()));
+  const decode = vi.spyOn(TextDecoder.prototype, 'decode');
+  expect(await run(openStage(), body)).toEqual(Array(4).fill(whole));
+  expect(Math.max(...decode.mock.calls.map(([bytes]) => bytes?.length ?? 0))).toBeLessThan(100);
+});

@@ -1,7 +1,8 @@
 /**
  * The host functions behind the web globals of an isolate. Assume that user code can call them with any
- * arguments: each takes only copied values, keeps no state, accesses nothing but its arguments, and
- * runs in time proportional to them or within the call's allowance. `callWebService` never throws.
+ * arguments: each takes only copied values, accesses nothing but its arguments or what a random token among
+ * them names, and runs in time proportional to them or within the call's allowance. `callWebService` never
+ * throws.
  */
 import { getRandomValues, randomUUID } from 'node:crypto';
 import type { Answer, ComputingService, WebServiceName } from '../bridge/web-support.ts';
@@ -28,17 +29,18 @@ const RANDOM_BYTES_MAX = 65_536;
 
 type WebService = (...values: readonly unknown[]) => unknown;
 
-const partsOf = (url: URL): string[] => URL_PARTS.map((part) => url[part]);
+/** One line for each part. A string crosses to an isolate several times faster than an array. */
+const partsOf = (url: URL): string => URL_PARTS.map((part) => url[part]).join('\n');
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array;
 
-function parseUrl(url: unknown, base: unknown): string[] | undefined {
+function parseUrl(url: unknown, base: unknown): string | undefined {
   if (!isText(url) || !(base === undefined || isText(base))) return undefined;
   const parsed = URL.parse(url, base);
   return parsed === null ? undefined : partsOf(parsed);
 }
 
-function changeUrl(href: unknown, part: unknown, value: unknown): string[] | undefined {
+function changeUrl(href: unknown, part: unknown, value: unknown): string | undefined {
   if (!isText(href) || !isText(value)) return undefined;
   const url = new URL(href);
   const known = URL_PARTS.find((candidate) => candidate === part);
@@ -77,7 +79,8 @@ const randomBytes = (length: unknown): Uint8Array | undefined =>
 const services = {
   parseUrl,
   changeUrl,
-  parseQuery: (query) => (isText(query) ? [...new URLSearchParams(query)].flat() : undefined),
+  parseQuery: (query) =>
+    isText(query) ? JSON.stringify([...new URLSearchParams(query)]) : undefined,
   formatQuery,
   encodeText: (text) => (isText(text) ? new TextEncoder().encode(text) : undefined),
   decodeText,

@@ -14,6 +14,7 @@ type Method = (this: Uint8Array, ...values: readonly unknown[]) => unknown;
 
 const { Buffer: Bytes } = library;
 const SHORT_LENGTH_MAX = 128;
+const UTF_8 = /^(?:utf-?8)?$/iu;
 const NOT_ASCII = /[^\0-\x7F]/u;
 
 const encodingOf = (given: unknown): string | undefined => {
@@ -22,7 +23,7 @@ const encodingOf = (given: unknown): string | undefined => {
 };
 
 const isShortAscii = (text: string, encoding: string): boolean =>
-  text.length <= SHORT_LENGTH_MAX && /^utf-?8$/u.test(encoding) && !NOT_ASCII.test(text);
+  text.length <= SHORT_LENGTH_MAX && UTF_8.test(encoding) && !NOT_ASCII.test(text);
 
 const isIndex = (value: unknown, max: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
@@ -68,12 +69,14 @@ export function convertInHost(): void {
     return bytes?.length;
   });
 
-  speedUp(Bytes.prototype, 'toString', function (given, start, end = this.length) {
+  speedUp(Bytes.prototype, 'toString', function (given, start, end = Infinity) {
     const encoding = encodingOf(given);
     const [from, to] = [start, end].map((index) => Math.max(0, Math.trunc(Number(index)) || 0));
     const part = new Uint8Array(this.buffer, this.byteOffset, this.length).subarray(from, to);
-    const isShort = part.length <= SHORT_LENGTH_MAX;
-    if (encoding === undefined || (isShort && part.every((byte) => byte < 0x80))) return undefined;
+    if (encoding === undefined) return undefined;
+    // Only for malformed UTF-8 does the library's text differ from Node's.
+    const isSame = (): boolean => !UTF_8.test(encoding) || part.every((byte) => byte < 0x80);
+    if (part.length <= SHORT_LENGTH_MAX && isSame()) return undefined;
     // A view crosses with its whole buffer.
     return convert(
       'toText',

@@ -6,19 +6,11 @@ import crypto, { type KeyObject } from 'node:crypto';
 import type { Allowance } from '../allowance.ts';
 import { generatePair, pack, type PackedKey, type PairOptions, unpack } from './keys.ts';
 import { needTimeToDecrypt, pbkdf2, scrypt } from './password-hashes.ts';
+import { cipher, continueCipher } from './running-ciphers.ts';
 
 /** A PEM text of an RSA key of the largest size has a tenth of this. */
 const KEY_LENGTH_MAX = 65_536;
 const RSA_METHODS = ['publicEncrypt', 'privateDecrypt', 'privateEncrypt', 'publicDecrypt'] as const;
-const CIPHER_METHODS = new Set([
-  'setAAD',
-  'setAuthTag',
-  'setAutoPadding',
-  'update',
-  'final',
-  'getAuthTag',
-]);
-const CIPHER_STEPS_MAX = 64;
 
 const described = (key: KeyObject) => ({
   ...pack(key),
@@ -35,21 +27,6 @@ function readKey(allowance: Allowance, type: 'public' | 'private', input: KeyInp
   return described(
     type === 'public' ? crypto.createPublicKey(input) : crypto.createPrivateKey(input),
   );
-}
-
-type Step = readonly [method: string, ...values: unknown[]];
-
-/** Runs a cipher from its beginning, and gives the result of the last step. */
-function cipher(_: Allowance, isDecipher: boolean, settings: unknown[], steps: readonly Step[]) {
-  if (steps.length > CIPHER_STEPS_MAX) throw new RangeError('The cipher is set up too often.');
-  const create = isDecipher ? crypto.createDecipheriv : crypto.createCipheriv;
-  const running: object = Reflect.apply(create, undefined, settings);
-  let result: unknown;
-  for (const [method, ...values] of steps) {
-    if (!CIPHER_METHODS.has(method)) throw new TypeError(`A cipher has no ${method}.`);
-    result = Reflect.apply(Reflect.get(running, method), running, values);
-  }
-  return result instanceof Uint8Array ? result : undefined;
 }
 
 function ecdh(_: Allowance, curve: string, own?: Uint8Array, other?: Uint8Array) {
@@ -93,6 +70,7 @@ export const nodeOperations = {
     crypto.diffieHellman({ privateKey: unpack(own), publicKey: unpack(other) }),
   ecdh,
   cipher,
+  continueCipher,
   pbkdf2,
   scrypt,
   hkdf: (_: Allowance, ...values: Parameters<typeof crypto.hkdfSync>) =>

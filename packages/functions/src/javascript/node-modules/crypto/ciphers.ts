@@ -1,5 +1,5 @@
 /**
- * The ciphers of `node:crypto`. The host keeps no state, so it runs a cipher from its beginning for each part.
+ * The ciphers of `node:crypto`. The host may forget a running cipher, and then runs it from its beginning.
  */
 import { StringDecoder } from 'string_decoder/';
 import { bytesOf, type Data } from '../host.ts';
@@ -7,17 +7,21 @@ import { compute, type KeyLike, plain, secretOf } from './keys.ts';
 
 type Step = [method: string, ...values: unknown[]];
 
+const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array;
+
 /** @public The declared type of `node:crypto` names it. */
 export class Cipher {
   readonly #isDecipher: boolean;
   readonly #settings: readonly unknown[];
   readonly #steps: Step[] = [];
+  /** Names the cipher in the host. A host that keeps no ciphers gives none. */
+  #token: string | undefined;
   #decoder: StringDecoder | undefined;
 
   constructor(isDecipher: boolean, settings: readonly unknown[]) {
     this.#isDecipher = isDecipher;
     this.#settings = settings;
-    compute('cipher', isDecipher, settings, []);
+    this.#token = this.#replay([], true);
   }
 
   setAAD(data: Data, options?: { encoding?: BufferEncoding }): this {
@@ -37,15 +41,6 @@ export class Cipher {
 
   update(data: Data, from?: BufferEncoding, to?: BufferEncoding | 'buffer'): Buffer | string {
     const bytes = this.#run('update', bytesOf(data, from));
-    const [before, last] = [this.#steps.at(-2), this.#steps.at(-1)];
-    if (
-      before?.[0] === 'update' &&
-      before[1] instanceof Uint8Array &&
-      last?.[1] instanceof Uint8Array
-    ) {
-      before[1] = bytesOf(Buffer.concat([before[1], last[1]]));
-      this.#steps.pop();
-    }
     return this.#decoderFor(to)?.write(bytes) ?? bytes;
   }
 
@@ -66,15 +61,30 @@ export class Cipher {
     return (this.#decoder ??= new StringDecoder(encoding));
   }
 
-  #run(...step: Step): Buffer {
-    const steps = [...this.#steps, step];
-    const bytes = compute<Uint8Array | undefined>(
-      'cipher',
-      this.#isDecipher,
-      this.#settings,
-      steps,
+  /** Runs the steps so far and these further ones. The host takes few steps, so updates are joined. */
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- `keeps` decides the type
+  #replay<Result>(further: readonly Step[], keeps: boolean): Result {
+    const steps = this.#steps.map(([method, ...values]): Step =>
+      method === 'update'
+        ? [method, bytesOf(Buffer.concat(values.filter(isBytes)))]
+        : [method, ...values],
     );
-    this.#steps.push(step);
+    return compute('cipher', this.#isDecipher, this.#settings, [...steps, ...further], keeps);
+  }
+
+  #resultOf(step: Step): Uint8Array | undefined {
+    if (this.#token === undefined) return this.#replay([step], false);
+    const result = compute<Uint8Array | false | undefined>('continueCipher', this.#token, step);
+    if (result !== false) return result;
+    this.#token = this.#replay([], true);
+    return this.#resultOf(step);
+  }
+
+  #run(...step: Step): Buffer {
+    const bytes = this.#resultOf(step);
+    const last = this.#steps.at(-1);
+    if (step[0] === 'update' && last?.[0] === 'update') last.push(step[1]);
+    else this.#steps.push(step);
     return Buffer.from(bytes ?? new Uint8Array());
   }
 }
