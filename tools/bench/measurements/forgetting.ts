@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- forgetting [RUNS]`: the CPU time of forgetting one key behind 3,000 unrelated runs, and
+ * `npm run bench -- forgetting [RUNS]`: the CPU time of forgetting one key behind 1,500 unrelated runs, and
  * behind ten times as many.
  */
 import { ApiClient } from '../harness/api-client.ts';
@@ -9,7 +9,7 @@ import { startStormglass } from '../harness/servers.ts';
 
 const ROUNDS = 5;
 
-export async function measureForgetting([count = '3000']: readonly string[]): Promise<void> {
+export async function measureForgetting([count = '1500']: readonly string[]): Promise<void> {
   const server = await startStormglass();
   const api = new ApiClient(server.url);
   const forget = async (key: string): Promise<void> => {

@@ -1,6 +1,6 @@
 /**
  * `npm run bench -- polls [RUNS]`: the bytes and CPU time of the requests that open pages of the studio
- * repeat, while nothing changes. The history has 20,000 runs.
+ * repeat, while nothing changes. The history has 10,000 runs.
  */
 import { ApiClient } from '../harness/api-client.ts';
 import { costOf } from '../harness/cost-of.ts';
@@ -21,10 +21,10 @@ const paths = {
   'The triggers': 'triggers',
   'The holds': 'holds',
   'The cluster': 'cluster',
-  Scaling: 'scaling',
+  Scaling: 'cluster/scaling',
 };
 
-export async function measurePolls([count = '20000']: readonly string[]): Promise<void> {
+export async function measurePolls([count = '10000']: readonly string[]): Promise<void> {
   const server = await startStormglass();
   const api = new ApiClient(server.url);
   try {
