@@ -1,5 +1,5 @@
 /**
- * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|live|lab]`, after the studio
+ * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|edits|live|lab]`, after the studio
  * is built. The page's CPU time depends less on the machine's load than the frame rate does.
  */
 import type { Locator, Page } from '@playwright/test';
@@ -16,6 +16,7 @@ const RUNS_PER_SECOND = 20;
 const THINK_MS = 700;
 const CHOICES = 12;
 const CALLERS = 32;
+const ACTIONS = 12;
 
 /** Counts frames. In each it presses `key`, or moves the mouse on a circle around a point. */
 async function measure(
@@ -115,7 +116,7 @@ async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   await measure(page, `a step back among ${NODES} nodes`, 'ArrowLeft');
 }
 
-async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<void> {
+async function openLayers(count: number, page: Page, api: ApiDriver): Promise<void> {
   await api.putFunction('sum', 'export default (a = 1, b = 1) => a + b');
   const nodes = Array.from({ length: count }, (_, at) => ({ id: `n${at}`, function: 'sum' }));
   const rows = count < 12 ? 2 : 6;
@@ -127,6 +128,10 @@ async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<voi
   await api.invokeDag(`layers${count}`);
   await page.goto(`/d/layers${count}`);
   await page.getByTestId(`node-n${count - 1}-status`).waitFor();
+}
+
+async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<void> {
+  await openLayers(count, page, api);
   for (const view of ['all in view', 'at 100 %']) {
     const { x, y, width } = (await page
       .getByTestId(`node-n${Math.floor(count / 2)}`)
@@ -140,6 +145,46 @@ async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<voi
     await page.keyboard.press('2');
     await page.waitForTimeout(THINK_MS);
   }
+}
+
+/** The main thread's CPU time for each of several actions, with a frame after each. */
+async function costOfEach(
+  page: Page,
+  title: string,
+  act: (step: number) => Promise<void>,
+): Promise<void> {
+  const repeat = async (from: number): Promise<void> => {
+    for (let step = from; step < from + ACTIONS; step += 1) {
+      await act(step);
+      await page.evaluate(() => new Promise(requestAnimationFrame));
+    }
+  };
+  await repeat(0);
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  await repeat(ACTIONS);
+  const { metrics } = await session.send('Performance.getMetrics');
+  await session.detach();
+  const [all, script] = ['TaskDuration', 'ScriptDuration'].map((name) =>
+    ((metrics.find((metric) => metric.name === name)!.value * 1_000) / ACTIONS).toFixed(1),
+  );
+  console.log(`${title}: ${all} ms, of it script ${script}`);
+}
+
+async function editAmong(count: number, page: Page, api: ApiDriver): Promise<void> {
+  await openLayers(count, page, api);
+  const node = page.getByTestId('node-n0');
+  const { x, y, width } = (await node.boundingBox())!;
+  await page.mouse.move(x + width / 2, y + width / 20);
+  await page.mouse.down();
+  await costOfEach(page, `a move of the pointer among ${count} nodes`, (step) =>
+    page.mouse.move(x + width / 2 + 8 * (step % 8), y + 20 + 8 * (step % 5)),
+  );
+  await page.mouse.up();
+  await node.getByTestId('port-name-n0-a').dispatchEvent('click');
+  await page.locator('.cm-content:focus').waitFor();
+  const type = (step: number) => page.keyboard.press(String(step % 10));
+  await costOfEach(page, `a key in a fixed value among ${count} nodes`, type);
 }
 
 /** Callers that never pause, in turns without and with a page that watches them. */
@@ -222,6 +267,7 @@ try {
   if (isChosen('step')) await stepThroughALongRun(page, api);
   if (isChosen('editor')) await followALargeDag(page, api);
   if (isChosen('drag')) for (const count of [5, 300]) await dragAmong(count, page, api);
+  if (isChosen('edits')) for (const count of [10, 100]) await editAmong(count, page, api);
   if (isChosen('live')) await watchThePeak(page, api);
   if (isChosen('lab')) await useTheLab(page);
 } finally {

@@ -12,6 +12,7 @@ import { measureCluster } from './measurements/cluster.ts';
 import { compareCompositions } from './evaluations/composition-table.ts';
 import { measureCounter } from './measurements/counter.ts';
 import { measureDeploys } from './measurements/deploys.ts';
+import { measureEditor } from './measurements/editor.ts';
 import { measureForgetting } from './measurements/forgetting.ts';
 import { measureGlobals } from './measurements/globals.ts';
 import { measureGrowth } from './measurements/growth.ts';
@@ -68,6 +69,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['polls', { does: 'the requests that idle pages repeat', run: measurePolls }],
   ['forgetting', { does: 'one key behind few and many unrelated runs', run: measureForgetting }],
   ['bodies', { does: 'bodies with millions of fields or items', run: measureBodies }],
+  ['editor', { does: 'a drag and a key among 100 nodes, in Chromium', run: measureEditor }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);

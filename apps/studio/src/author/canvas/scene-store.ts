@@ -1,4 +1,4 @@
-/** The scene that the canvas shows, for gestures and keys, with a drag's places and the lines' routes. */
+/** The scene that the canvas shows, for gestures and keys, with the lines' routes and a drag's places. */
 import type { NodePlace } from '@stormglass/core';
 import { createStore } from 'zustand';
 import type { Backend } from '../../base/backend/backend.ts';
@@ -11,7 +11,6 @@ import { type Scene, sceneAfter, sceneOf } from './scene.ts';
 
 interface SceneState {
   readonly scene: Scene;
-  readonly dragged: ReadonlyMap<string, NodePlace>;
   readonly routes: ReadonlyMap<string, Route>;
 }
 
@@ -21,12 +20,14 @@ export const sceneStore = createStore<SceneState>(() => ({
     start: BY_HAND,
     hasRun: false,
   }),
-  dragged: new Map(),
   routes: new Map(),
 }));
 
-export const showDragged = (dragged: SceneState['dragged']): void =>
-  sceneStore.setState({ dragged });
+/** Apart from the scene, since every card follows that, and this changes in each frame of a drag. */
+export const draggedStore = createStore<ReadonlyMap<string, NodePlace>>(() => new Map());
+
+export const showDragged = (dragged: ReadonlyMap<string, NodePlace>): void =>
+  draggedStore.setState(dragged, true);
 
 export const getScene = (): Scene => sceneStore.getState().scene;
 

@@ -2,7 +2,6 @@
 import { dagsCalledBy } from '@stormglass/core';
 import type { EdgeChangeset, NodeChangeset } from '@xyflow/react';
 import { useLayoutEffect, useMemo } from 'react';
-import { useStore } from 'zustand';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { useRun } from '../../base/backend/run-store.ts';
 import { START } from '../../base/blocks/drawing.ts';
@@ -15,29 +14,30 @@ import { hasDraft } from '../../base/document/open-document.ts';
 import { selectionStore, selectMany } from '../../base/document/selection-store.ts';
 import { mergingNodeOf, useMergedRuns } from '../../base/dag-picture/merged-runs-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
+import { useUnchangedKeeper } from '../../base/ui/unchanged.ts';
 import { useProblemContext } from '../problems/use-problem-context.ts';
 import { useFaults } from '../drawing/use-faults.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { insertCard, isAlone } from './adding.ts';
 import { useStartRows } from './cards/use-start.ts';
 import {
+  type CardData,
   cardDataOf,
   type FlowEdge,
-  flowEdgeOf,
   type FlowNode,
-  flowNodeOf,
   missingLinesOf,
 } from './flow-model.ts';
 import { moveTo } from './gestures.ts';
 import { interactionStore, markDropLine } from './interaction-store.ts';
 import { useRoutes } from './lines/use-routes.ts';
 import { pickedCards } from './picked-cards.ts';
-import { routeOf, wireThrough } from './routing/wires.ts';
-import { obstaclesOf, type Scene, sceneOf, wireOf, withDragged } from './scene.ts';
-import { getScene, sceneStore, showDragged } from './scene-store.ts';
+import { wireThrough } from './routing/wires.ts';
+import { obstaclesOf, type Scene, sceneOf, wireOf } from './scene.ts';
+import { draggedStore, getScene, sceneStore, showDragged } from './scene-store.ts';
+import { useFlowElements } from './use-flow-elements.ts';
 
 function onNodesChange(changes: NodeChangeset<FlowNode>): void {
-  const dragged = new Map(sceneStore.getState().dragged);
+  const dragged = new Map(draggedStore.getState());
   for (const { id, dragging, position } of changes.getByType('position'))
     if (dragging === true && position !== undefined) dragged.set(id, position);
   if (dragged.size > 0) showDragged(dragged);
@@ -72,7 +72,8 @@ function onDrag(_event: unknown, { id, position, data }: FlowNode, all: readonly
 }
 
 function endDrag(backend: Backend): void {
-  const [{ scene, dragged }, { dropLine }] = [sceneStore.getState(), interactionStore.getState()];
+  const [scene, dragged] = [getScene(), draggedStore.getState()];
+  const { dropLine } = interactionStore.getState();
   const [[id, place] = []] = dragged;
   const card = scene.byId.get(id ?? '')?.card;
   if (dropLine !== undefined && card && place) insertCard(backend, card, dropLine, place);
@@ -125,6 +126,11 @@ function useFindings({ input: { sketch } }: Scene) {
   }, [hasDags, flow, problems, document, faults]);
 }
 
+function resetStores(): void {
+  sceneStore.setState(sceneStore.getInitialState());
+  showDragged(new Map());
+}
+
 export function useCanvasFlow() {
   const backend = useBackend();
   const [sketch, start] = [useSketch(), useStartRows()];
@@ -135,7 +141,8 @@ export function useCanvasFlow() {
     [sketch, start, hasRun, ranTwice],
   );
   const findings = useFindings(scene);
-  const data = useMemo(() => cardDataOf(scene, findings), [scene, findings]);
+  const keepData = useUnchangedKeeper<CardData>();
+  const data = useMemo(() => keepData(cardDataOf(scene, findings)), [keepData, scene, findings]);
   const missing = useMemo(() => missingLinesOf(scene, findings.flow?.marks), [scene, findings]);
   const { lines } = sketch.drawing;
   const found = useRoutes(
@@ -151,31 +158,9 @@ export function useCanvasFlow() {
   );
   const routes = useMemo(() => new Map([...found, ...scene.routes]), [found, scene]);
   useLayoutEffect(() => sceneStore.setState({ scene, routes }), [scene, routes]);
-  useLayoutEffect(() => () => sceneStore.setState(sceneStore.getInitialState()), []);
+  useLayoutEffect(() => resetStores, []);
 
-  const dragged = useStore(sceneStore, (state) => state.dragged);
-  const selection = useStore(selectionStore);
-  const shown = useMemo(() => withDragged(scene, dragged), [scene, dragged]);
-  const nodes = useMemo(() => {
-    const tabStop = (shown.byId.get(selection.selectedNode ?? '') ?? shown.cards[1])?.id ?? START;
-    return shown.cards.flatMap((placed) => {
-      const own = data.get(placed.id);
-      return own
-        ? flowNodeOf(shown, placed, own, selection.nodes.has(placed.id), placed.id === tabStop)
-        : [];
-    });
-  }, [shown, data, selection]);
-  const edges = useMemo(
-    () =>
-      lines.flatMap((line) => {
-        const wire = wireOf(shown, line);
-        const route = wire && [...wire.stem, ...routeOf(wire, routes.get(line.key))];
-        return wire && route
-          ? flowEdgeOf(shown, { line, wire, route }, findings.flow, selection.edges.has(line.key))
-          : [];
-      }),
-    [shown, lines, routes, findings, selection.edges],
-  );
+  const { nodes, edges } = useFlowElements({ scene, data, routes, problems: findings.flow });
   const onDragStop = () => endDrag(backend);
   return { scene, nodes, edges, missing, onNodesChange, onEdgesChange, onDrag, onDragStop };
 }

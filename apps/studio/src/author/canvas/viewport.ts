@@ -18,7 +18,7 @@ import { clearRefusal } from './interaction-store.ts';
 import { noteBoxOf } from './note-geometry.ts';
 import { MEASURES, pillWidth } from './measure/card-geometry.ts';
 import type { Placed, Scene } from './scene.ts';
-import { getScene, sceneStore } from './scene-store.ts';
+import { draggedStore, getScene } from './scene-store.ts';
 
 /** Pixels left free around the cards. The lower margin has room for a plus and the zoom's controls. */
 const MARGIN = { x: 24, top: 20, bottom: 56 };
@@ -231,7 +231,7 @@ export function useSteadyView(
     const selected = now.byId.get(selectionStore.getState().selectedNode ?? '');
     const least = selected ? WORKING_ZOOM[now.isStacked ? 'stacked' : 'row'] : MIN_ZOOM;
     const fitted = isViewFitted() ? fittedViewport(now, size, undefined, least) : view;
-    const isHeld = sceneStore.getState().dragged.size > 0 || size.height < STRIP_HEIGHT;
+    const isHeld = draggedStore.getState().size > 0 || size.height < STRIP_HEIGHT;
     void setViewport(revealing(fitted, isHeld ? undefined : selected, size));
   });
   useEffect(() => {

@@ -31,6 +31,10 @@ const calleeStoreOf = perBackend((backend) => {
 export const getCallees = (backend: Backend): Callees | undefined =>
   calleeStoreOf(backend).getState().callees;
 
+/** Calls back after each change of the callees. Returns the function that ends this. */
+export const onCallees = (backend: Backend, listener: () => void): (() => void) =>
+  calleeStoreOf(backend).subscribe(listener);
+
 export const useCallees = (): Callees | undefined =>
   useStore(calleeStoreOf(useBackend()), ({ callees }) => callees);
 

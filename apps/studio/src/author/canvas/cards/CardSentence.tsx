@@ -3,7 +3,8 @@ import { createStore } from 'zustand';
 import type { Part } from '../../../base/blocks/parts.ts';
 import { Sentence } from '../../../base/blocks/Sentence.tsx';
 import { type Chip, chipId } from '../../../base/document/form-values.ts';
-import { useFaults } from '../../drawing/use-faults.ts';
+import { faultsOf } from '../../drawing/faults.ts';
+import { useFromSketch } from '../../drawing/use-drawing.ts';
 import { usePointedChip } from '../../example/pointed-store.ts';
 import { pointField } from '../../example/field-drag.ts';
 
@@ -18,14 +19,18 @@ export function CardSentence({
   readonly parts: readonly Part[];
 }) {
   const pointed = usePointedChip();
-  const faults = useFaults().filter((fault) => fault.card === card);
+  const faulty = useFromSketch((sketch) =>
+    faultsOf(sketch)
+      .filter((fault) => fault.card === card)
+      .map(({ chip }) => chip),
+  );
   function chipProps(chip: Chip) {
     const { onPointerEnter, onPointerLeave } = pointField(chip);
     const isSame = (other: Chip | undefined) =>
       other !== undefined && chipId(other) === chipId(chip);
     return {
       'data-lit': isSame(pointed) || undefined,
-      ...(faults.some((fault) => isSame(fault.chip)) && { 'data-kind': 'empty' }),
+      ...(faulty.some(isSame) && { 'data-kind': 'empty' }),
       onPointerEnter() {
         pointedCardStore.setState({ card });
         onPointerEnter();

@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { useRun } from '../../../base/backend/run-store.ts';
 import type { Card } from '../../../base/blocks/drawing.ts';
 import { hasEndedAtFilter } from '../../../base/blocks/item-runs.ts';
-import { documentStore, useDocument } from '../../../base/document/document-store.ts';
+import { documentStore } from '../../../base/document/document-store.ts';
 import { nodeIn } from '../../../base/document/outputs.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
@@ -14,6 +14,7 @@ import { selectionStore } from '../../../base/document/selection-store.ts';
 import { runOfNode } from '../../../base/document/use-node-run.ts';
 import { mergingNodeOf, useMergedRuns } from '../../../base/dag-picture/merged-runs-store.ts';
 import { deferredModule } from '../../../base/ui/deferred-module.ts';
+import { useFromSketch } from '../../drawing/use-drawing.ts';
 import { pointedStore } from '../../example/pointed-store.ts';
 import { readable } from '../../../base/blocks/preview.ts';
 import { stayingOf } from '../../example/shown-item.ts';
@@ -86,10 +87,11 @@ function Ran({ card, geometry }: PartProps) {
   const body = useRunBody();
   const print = useViewportStore(({ transform }) => printAt(transform[2]));
   const { kind } = card;
-  const document = useDocument();
   const showsFilter = useRun((run) => hasEndedAtFilter(runOfNode(run, card.entry)));
-  const node = (showsFilter && nodeIn(document, card.entry)) || card.node;
-  const edges = document.edges.filter(({ from }) => from === node.id);
+  const { node, edges } = useFromSketch(({ document }) => {
+    const shown = (showsFilter && nodeIn(document, card.entry)) || card.node;
+    return { node: shown, edges: document.edges.filter(({ from }) => from === shown.id) };
+  });
   const isSink = edges.every((edge) => isErrorEdge(edge));
   const place =
     kind === 'each'

@@ -13,7 +13,7 @@ import type { Card } from '../../../base/blocks/drawing.ts';
 import { pathOf } from '../../../base/graph/route-path.ts';
 import { hasCode } from '../../drawing/line-edits.ts';
 import { sceneStore } from '../scene-store.ts';
-import { useDrawing } from '../../drawing/use-drawing.ts';
+import { useFromSketch } from '../../drawing/use-drawing.ts';
 import { acceptOutcome } from '../gestures.ts';
 import type { Destination } from '../interaction-store.ts';
 import { addFrom, startOf, usePressLink } from '../interactions/dragged-link.ts';
@@ -101,8 +101,8 @@ interface ExitProps {
 function Pill({ card, exit: { outcome, hasLine, side } }: ExitProps) {
   const { id, label, end, isOpen, output } = outcome;
   const press = usePressLink();
-  const line = useDrawing().lines.find(
-    (candidate) => candidate.from === card && outputId(candidate.output) === id,
+  const line = useFromSketch(({ drawing }) =>
+    drawing.lines.find((candidate) => candidate.from === card && outputId(candidate.output) === id),
   );
   const { isTaken } = useIsTaken(line ?? { from: card, output, edges: [] });
   const isSelected = useStore(
@@ -168,7 +168,7 @@ function FunctionPluses({
   geometry,
 }: Pick<ExitsProps, 'card' | 'geometry'>) {
   const { width, height, exits } = geometry;
-  const into = useDrawing().lines.find(({ to }) => to === id);
+  const into = useFromSketch(({ drawing }) => drawing.lines.find(({ to }) => to === id));
   const [first] = exits;
   const isRightward = first?.side === 'right';
   const isAlone = useStore(selectionStore, ({ nodes }) => nodes.size === 1);

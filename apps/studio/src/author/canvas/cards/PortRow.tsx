@@ -8,7 +8,7 @@ import { isFieldChip } from '../../../base/document/form-values.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
 import { isUnfilled } from '../../../base/document/port-chips.ts';
 import { setPortField } from '../../edits/actions.ts';
-import { useSketch } from '../../drawing/use-drawing.ts';
+import { useFromSketch } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
 import { useFieldDrop } from '../../example/field-drag.ts';
 import { showNote } from '../interaction-store.ts';
@@ -34,7 +34,7 @@ interface PortRowProps {
 
 export function PortRow({ card, port, width, isWide, isShared }: PortRowProps) {
   const { name, y, edges, isOpen, isOptional, isGone } = port;
-  const [backend, sketch, press] = [useBackend(), useSketch(), usePressLink()];
+  const [backend, press] = [useBackend(), usePressLink()];
   const target = { node: card.id, parameter: name };
   const value = useCardPreview(card.id)?.ports.get(name);
   const { ref, isOver, dragged } = useFieldDrop({
@@ -45,9 +45,13 @@ export function PortRow({ card, port, width, isWide, isShared }: PortRowProps) {
     },
   });
   const [fit, isTargeted] = [useLinkFit(target), useIsTargeted(target)];
-  const line = sketch.drawing.lines.findLast(
-    (candidate) => candidate.to === card.id && portOfLine(candidate) === name,
-  );
+  const { line, gets, isLost } = useFromSketch((sketch) => ({
+    line: sketch.drawing.lines.findLast(
+      (candidate) => candidate.to === card.id && portOfLine(candidate) === name,
+    ),
+    gets: portPartsOf(sketch, card, port),
+    isLost: isUnfilled(sketch.document, card.node.id, name),
+  }));
   const { print, far } = usePrint();
   // In characters, beside the name, the word "result" and a chip's icon.
   const letters =
@@ -63,9 +67,8 @@ export function PortRow({ card, port, width, isWide, isShared }: PortRowProps) {
     isInText: false,
   };
   // In a narrow card, the line itself says what comes.
-  const all = !isWide && line !== undefined ? [] : portPartsOf(sketch, card, port);
+  const all = !isWide && line !== undefined ? [] : gets;
   const parts = isWide || partsText(all).length <= room + 2 ? all : [];
-  const isLost = isUnfilled(sketch.document, card.node.id, name);
   const isGiven = isOpen && !isLost && (value !== undefined || !isOptional);
   function edit(event: MouseEvent) {
     if (event.shiftKey || event.ctrlKey || event.metaKey) return;
@@ -101,7 +104,7 @@ export function PortRow({ card, port, width, isWide, isShared }: PortRowProps) {
         title={
           isOpen
             ? `${name}, ${isLost ? 'missing' : `from the caller${isOptional ? ', optional' : ''}`}`
-            : `${name}: ${partsText(portPartsOf(sketch, card, port))}`
+            : `${name}: ${partsText(gets)}`
         }
         data-testid={`port-name-${card.id}-${name}`}
         onClick={edit}
