@@ -165,6 +165,16 @@ const loads: readonly Load[] = [
       }),
   },
   {
+    name: 'one caller moves 10 MB',
+    run: ({ api, invoke }) =>
+      repeat(6, async (n) => {
+        const value = String(n).repeat(10 * MB);
+        await api.putKey(`large-${n}`, value);
+        await api.key(`large-${n}`);
+        await invoke('echo', { value });
+      }),
+  },
+  {
     name: 'four callers put and get 10 MB',
     isQuoted: true,
     run: ({ invoke }) =>

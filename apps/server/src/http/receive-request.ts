@@ -4,8 +4,8 @@
  */
 import type { ServerResponse } from 'node:http';
 import type { Readable } from 'node:stream';
-import { fail, type Failure, type Result, succeed } from '@stormglass/core';
-import { BodyBudget, type BodyRefusal } from '@stormglass/node';
+import { fail, type Failure, type Result, succeed, totalLength } from '@stormglass/core';
+import { BodyBudget, type BodyRefusal, turns } from '@stormglass/node';
 
 /** The rest of a refused body is drained up to this size, so that the client can read the refusal. */
 export const DISCARDED_BYTES_MAX = 128 * 1024 * 1024;
@@ -57,4 +57,15 @@ export async function receiveRequest(
   if (received === 'too-slow' && !response.headersSent) response.setHeader('connection', 'close');
   drain(request);
   return fail(received === 'too-large' ? limit.tooLarge() : FAILURES[received]);
+}
+
+/** Empties the list into one buffer. Copying a large body takes several turns, so that other requests go on. */
+export async function joinChunks(chunks: Buffer[]): Promise<Buffer> {
+  const whole = Buffer.allocUnsafe(totalLength(chunks));
+  let offset = 0;
+  for (const chunk of chunks.splice(0)) {
+    if (offset > 0 && turns.isSliceOver()) await turns.nextTurn();
+    offset += chunk.copy(whole, offset);
+  }
+  return whole;
 }

@@ -266,7 +266,7 @@ export function runOf(
     ...(record.wasAwaited !== undefined && { wasAwaited: record.wasAwaited }),
     firstBlock: record.firstBlock,
     arguments: args,
-    ...((answer?.failure !== undefined || args.includes(NOT_KEPT)) && {
+    ...((answer?.failure !== undefined || mayHaveStandIn(args)) && {
       lacksArguments: record.lacksArguments,
     }),
     outputField,
@@ -278,6 +278,12 @@ export function runOf(
     ...(record.isOnHold === true && { isOnHold: true }),
   };
 }
+
+/** A search of longer text would first copy it whole, while other requests wait. */
+const SEARCHED_LENGTH_MAX = 256 * 1024;
+
+const mayHaveStandIn = (args: string): boolean =>
+  args.length > SEARCHED_LENGTH_MAX || args.includes(NOT_KEPT);
 
 /** Characters of JSON text. */
 export function lengthOfArguments(args: ArgumentMap | undefined): number {

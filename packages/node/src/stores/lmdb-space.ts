@@ -2,7 +2,8 @@
  * Preallocates space in an LMDB file by appending zeros (ADR 19). A full disk is thus detected before a
  * write is accepted, and a reserve remains for deletes and for the next start.
  */
-import { closeSync, fstatSync, openSync, statfsSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, statfsSync, write, writeSync } from 'node:fs';
+import { promisify } from 'node:util';
 
 const STEP_BYTES = 128 * 1024;
 const ZEROS = Buffer.alloc(STEP_BYTES);
@@ -10,10 +11,18 @@ const ZEROS = Buffer.alloc(STEP_BYTES);
 const RESERVE = { share: 1 / 16, bytesMin: 256 * 1024, bytesMax: 8 * 1024 * 1024 };
 
 /**
+ * Growing by this much holds up other requests. One large write is usually followed by more, so the room for
+ * the next is then made in the background, unless the disk has less than `spareFactor` times that room.
+ */
+const AHEAD = { bytesMin: 1024 * 1024, bytesMax: 32 * 1024 * 1024, spareFactor: 16 };
+
+/**
  * Free pages may be fragmented. A write that cannot be refused later counts on them only if they total
  * this many times its size.
  */
 const BINDING_MARGIN = 8;
+
+const append = promisify(write);
 
 export interface FileUse {
   /** The end of the last page that LMDB has allocated. */
@@ -32,6 +41,7 @@ export class LmdbSpace {
   /** The last write that failed because the free pages were too fragmented. */
   #fragmented: { readonly bytes: number; readonly usedBytes: number } | undefined;
   #cause: string | undefined;
+  #growing: Promise<void> | undefined;
 
   constructor(path: string, measure: () => FileUse) {
     this.#path = path;
@@ -65,7 +75,8 @@ export class LmdbSpace {
     this.#fragmented = { bytes, usedBytes: this.#measure().usedBytes };
   }
 
-  close(): void {
+  async close(): Promise<void> {
+    await this.#growing;
     closeSync(this.#fd);
   }
 
@@ -76,9 +87,13 @@ export class LmdbSpace {
     const { share, bytesMin, bytesMax } = RESERVE;
     this.#tailBytes = fstatSync(this.#fd).size - endBytes;
     // With a step to spare, the next writes need not measure.
-    if (this.#tailBytes >= neededBytes + STEP_BYTES) return true;
+    if (this.#tailBytes >= neededBytes + STEP_BYTES) {
+      if (this.#tailBytes < neededBytes + bytes) this.#growAhead(bytes);
+      return true;
+    }
     if (this.#growTo(neededBytes + 2 * STEP_BYTES)) {
       this.#reserveBytes = Math.min(Math.max(share * usedBytes, bytesMin), bytesMax);
+      this.#growAhead(bytes);
       return true;
     }
     const fragmented = this.#fragmented;
@@ -106,6 +121,18 @@ export class LmdbSpace {
     this.#cause = undefined;
     this.#fragmented = undefined;
     return true;
+  }
+
+  /** The room counts once a later write has measured it. That write also reports a disk that is full. */
+  #growAhead(bytes: number): void {
+    if (bytes < AHEAD.bytesMin || bytes > AHEAD.bytesMax || this.#growing !== undefined) return;
+    if (this.#availableBytes() < AHEAD.spareFactor * bytes) return;
+    const grow = async (): Promise<void> => {
+      for (let grown = 0; grown < bytes; grown += STEP_BYTES) await append(this.#fd, ZEROS);
+    };
+    this.#growing = grow()
+      .catch(() => undefined)
+      .finally(() => (this.#growing = undefined));
   }
 
   #availableBytes(): number {

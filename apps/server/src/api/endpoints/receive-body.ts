@@ -11,6 +11,7 @@ import {
   type BodyLimit,
   DISCARDED_BYTES_MAX,
   drain,
+  joinChunks,
   receiveRequest,
 } from '../../http/receive-request.ts';
 import { BODY_BYTES_MAX } from '../plugins/problems.ts';
@@ -87,7 +88,7 @@ export function receiveBody(
     codings.length === 0
       ? receiveRequest(request, response, { bytesMax, tooLarge })
       : receiveCompressed(response, codings, { bytesMax, tooLarge });
-  return received.then((chunks) =>
-    chunks.ok ? succeed(Buffer.concat(chunks.value.splice(0))) : chunks,
+  return received.then(async (chunks) =>
+    chunks.ok ? succeed(await joinChunks(chunks.value)) : chunks,
   );
 }
