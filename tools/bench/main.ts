@@ -9,6 +9,7 @@ import { measureBuilds } from './measurements/builds.ts';
 import { measureChats } from './measurements/chats.ts';
 import { measureClass } from './measurements/class.ts';
 import { measureCluster } from './measurements/cluster.ts';
+import { measureCommands } from './measurements/commands.ts';
 import { compareCompositions } from './evaluations/composition-table.ts';
 import { measureCounter } from './measurements/counter.ts';
 import { measureDeploys } from './measurements/deploys.ts';
@@ -70,6 +71,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['forgetting', { does: 'one key behind few and many unrelated runs', run: measureForgetting }],
   ['bodies', { does: 'bodies with millions of fields or items', run: measureBodies }],
   ['editor', { does: 'a drag and a key among 100 nodes, in Chromium', run: measureEditor }],
+  ['commands', { does: 'each command at a usual size and ten times that', run: measureCommands }],
   ['watches', { does: '10,000 open watches, and a change for 1,000', run: measureWatches }],
   ['class', { does: '200 followers through an hour, played fast', run: measureClass }],
 ]);

@@ -1,6 +1,11 @@
-/** The CPU time that a server and its processes spend on one piece of work. */
+/** The CPU time that a server and its processes, or a command, spend on one piece of work. */
+import { join } from 'node:path';
 import type { ChildServer } from './child-server.ts';
 import { cpuNs } from './process-usage.ts';
+import { run } from './programs.ts';
+
+/** The command `stormglass`. */
+export const STORMGLASS = join(import.meta.dirname, '../../launch/package/stormglass.mjs');
 
 /** A jailed process that has ended is missing from its parent's times, so each is read while it lives. */
 const SAMPLE_MS = 50;
@@ -21,6 +26,19 @@ export async function costOf(server: ChildServer, work: () => Promise<unknown>):
   const timer = setInterval(sampleNs, SAMPLE_MS);
   await work().finally(() => clearInterval(timer));
   return { cpuMs: (sampleNs() - beforeNs) / 1e6, started: pids.size - known };
+}
+
+/** Runs a line of the shell in a folder, and resolves to the CPU time of its processes. */
+export async function ownCpuMs(
+  line: string,
+  folder: string,
+  env?: NodeJS.ProcessEnv,
+): Promise<number> {
+  const output = await run('bash', ['-ec', `cd "$0"; ${line} >/dev/null; times`, folder], env);
+  const [, , user = 0, system = 0] = [...output.matchAll(/(\d+)m([\d.]+)s/gu)].map(
+    ([, minutes, seconds]) => Number(minutes) * 60 + Number(seconds),
+  );
+  return (user + system) * 1_000;
 }
 
 /** Prints a cost beside that of its baseline. */

@@ -6,11 +6,12 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ChildServer } from '../harness/child-server.ts';
-import { costOf, printRatio } from '../harness/cost-of.ts';
+import { costOf, ownCpuMs, printRatio, STORMGLASS } from '../harness/cost-of.ts';
 import { startWithPackages } from '../harness/packages.ts';
 import { environmentFor, run } from '../harness/programs.ts';
 
-const COMMAND = join(import.meta.dirname, '../../launch/package/stormglass.mjs');
+/** Minified and with a source map, as an artifact is. */
+const ESBUILD = 'esbuild functions/*.ts --bundle --minify --sourcemap --outdir=out';
 const TAX = 'const tax = (net: number) => net * 1.2;';
 const IMPORT_TAX = "import { tax } from '../lib/tax.ts';";
 
@@ -32,20 +33,10 @@ async function deploy(
   for (let index = 0; index < count; index += 1)
     await writeFile(join(folder, `functions/f${index}.ts`), sources[kind](index + count));
   const { cpuMs, started } = await costOf(server, () =>
-    run(process.execPath, [COMMAND, 'deploy', folder, '--url', server.url]),
+    run(process.execPath, [STORMGLASS, 'deploy', folder, '--url', server.url]),
   );
   console.log(`  ${count} functions, ${kind}: ${cpuMs.toFixed(0)} ms, ${started} processes`);
   return cpuMs;
-}
-
-/** Minified and with a source map, as an artifact is. */
-async function esbuildMs(folder: string): Promise<number> {
-  const build = 'esbuild "$0"/functions/*.ts --bundle --minify --sourcemap --outdir="$0"/out';
-  const output = await run('bash', ['-ec', `${build}; times`, folder], await environmentFor('zod'));
-  const [, , user = 0, system = 0] = [...output.matchAll(/(\d+)m([\d.]+)s/gu)].map(
-    ([, minutes, seconds]) => Number(minutes) * 60 + Number(seconds),
-  );
-  return (user + system) * 1_000;
 }
 
 export async function measureBuilds([count = '100']: readonly string[]): Promise<void> {
@@ -60,7 +51,12 @@ export async function measureBuilds([count = '100']: readonly string[]): Promise
     const sharedMs = await deploy(server, folder, 'shared', Number(count));
     const zodMs = await deploy(server, folder, 'zod', Number(count));
     printRatio('With a shared file', sharedMs, 'without imports', plainMs);
-    printRatio('With zod', zodMs, 'esbuild', await esbuildMs(folder));
+    printRatio(
+      'With zod',
+      zodMs,
+      'esbuild',
+      await ownCpuMs(ESBUILD, folder, await environmentFor('zod')),
+    );
   } finally {
     await server.dispose();
     await rm(folder, { recursive: true, force: true });

@@ -8,10 +8,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ApiClient } from '../harness/api-client.ts';
+import { STORMGLASS } from '../harness/cost-of.ts';
 import { quantile } from '../harness/measure.ts';
 import { startStormglass } from '../harness/servers.ts';
 
-const COMMAND = join(import.meta.dirname, '../../launch/package/stormglass.mjs');
 const SAVES = 7;
 const POLL_MS = 20;
 const WAIT_MS_MAX = 30_000;
@@ -63,7 +63,7 @@ async function msUntilLive(api: ApiClient, name: string, value: number): Promise
 export async function measureDeploys(): Promise<void> {
   const [server, folder] = await Promise.all([startStormglass(), makeFolder()]);
   const api = new ApiClient(server.url);
-  const args = [COMMAND, 'deploy', folder, '--watch', '--url', server.url];
+  const args = [STORMGLASS, 'deploy', folder, '--watch', '--url', server.url];
   const watcher = spawn(process.execPath, args, { stdio: 'ignore' });
   try {
     await msUntilLive(api, 'plain', 0);
