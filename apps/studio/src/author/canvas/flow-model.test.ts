@@ -2,6 +2,7 @@ import type { DagEdge } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { type DagDocument, fromDagBody, toDagBody } from '../../base/document/document.ts';
 import { BLOCK_WIDTH, NODE_WIDTH } from '../../base/graph/node-geometry.ts';
+import { unchangedKeeper } from '../../base/ui/unchanged.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { APPROVAL } from '../library/blocks.ts';
 import { BLANK_FORMS } from '../edits/testkit/blank-forms.ts';
@@ -128,4 +129,23 @@ test('a block’s warning is on its card, also in a box', () => {
   expect(dataOf(scene, 'drop').warning?.kind).toBe('racing-delete');
   expect(dataOf(scene, 'drop').label).toContain('This delete can lose an update.');
   expect(dataOf(scene, 'find').warning).toBeUndefined();
+});
+
+test('a key that is typed into one of a hundred cards gives new data only to that card', () => {
+  const keep = unchangedKeeper();
+  const dataWith = (typed: string) => {
+    const nodes = Array.from({ length: 100 }, (_, at) => ({
+      id: `n${at}`,
+      function: 'two',
+      arguments: { y: at === 40 ? typed : 'fixed' },
+    }));
+    const edges = nodes.slice(1).map(({ id }, at) => ({ from: `n${at}`, to: id, parameter: 'x' }));
+    const scene = sceneWith(fromDagBody({ nodes, edges }));
+    const flow = flowProblemsOf(scene.input.sketch);
+    return keep(
+      cardDataOf(scene, { hasDags: true, ofCallees: new Map(), faults: new Map(), flow }),
+    );
+  };
+  const [before, after] = [dataWith('a'), dataWith('ab')];
+  expect([...after.keys()].filter((id) => after.get(id) !== before.get(id))).toEqual(['n40']);
 });
