@@ -59,7 +59,7 @@ export async function receiveRequest(
   return fail(received === 'too-large' ? limit.tooLarge() : FAILURES[received]);
 }
 
-/** Empties the list into one buffer. Copying a large body takes several turns, so that other requests go on. */
+/** Empties the list into one buffer. A large body takes several turns, so that other requests go on. */
 export async function joinChunks(chunks: Buffer[]): Promise<Buffer> {
   const whole = Buffer.allocUnsafe(totalLength(chunks));
   let offset = 0;

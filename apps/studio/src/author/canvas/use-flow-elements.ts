@@ -1,6 +1,6 @@
 /**
- * React Flow's nodes and edges for a scene. React Flow renders each one that is a new object, so those that an
- * edit or a drag leaves alone stay the same objects.
+ * React Flow's nodes and edges for a scene. React Flow renders each one that is a new object, so those that
+ * an edit or a drag leaves alone stay the same objects.
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
