@@ -184,7 +184,7 @@ export class FunctionImports {
   }
 
   /**
-   * TypeScript resolves an import to the source, and Node to a compiled file beside it, which may be outdated.
+   * TypeScript resolves an import to the source, and Node to its compiled twin, which may be outdated.
    *
    * @param {string} meant the file that the server would take
    * @param {string} file the importing file

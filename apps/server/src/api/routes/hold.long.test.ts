@@ -169,7 +169,8 @@ test('[FETCH12] a request that a dry run is told to send has the keys of its run
   const givenUp = await order();
   bank.isDown = false;
   const next = { invocation: givenUp.invocation, node: 'pay', send: 'next:charge' };
-  await tryAlone(next, { total: 31 });
+  expect(await tryAlone(next, { total: 31 })).toMatchObject({ type: 'retry-does-not-fit' });
+  await tryAlone(next);
   await define('undo', '(requests) => requests');
   await send('PUT', 'dags/shop', { ...dag, onFailure: { function: 'undo' } });
   await send('POST', 'invocations/cancel', { ids: [givenUp.invocation], status: 'failed' });
