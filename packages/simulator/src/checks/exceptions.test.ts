@@ -27,6 +27,7 @@ import {
 import { WALL_START_MS } from '../world/sim-clock.ts';
 import { checkAccepted } from './check-accepted.ts';
 import { checkLiveness } from './check-liveness.ts';
+import { lostAttemptsIn } from './lost-attempts.ts';
 
 const atUs = 0;
 const [valueOne, valueTwo] = [stamped('"one"', 1), stamped('"two"', 2)];
@@ -323,6 +324,16 @@ test('[SIM17] a later dot of its writer is not proof of an unanswered write that
   const scenario = { clients: [[invoke('i')]], machines };
   expect(alarmsIn(after(), scenario)).toEqual([]);
   expect(alarmsIn(after(lost), scenario)).toEqual(['below-dependency']);
+});
+
+test('[SIM17] an attempt is not the author of the dot that a compaction has made', () => {
+  const deletes = writes('i', counter({}, { former: 2, a: 1 }, 1));
+  const stored = (clock) => ({ kind: 'stored', atUs, key: 'k', capsule: counter({}, clock, 1) });
+  const lostAfter = (clock) => [
+    ...lostAttemptsIn([restarts(twice), deletes, stored(clock)].flat()),
+  ];
+  expect(lostAfter({ former: 2, a: 2 })).toEqual(['i.1']);
+  expect(lostAfter({ former: 2, a: 1 })).toEqual([]);
 });
 
 test('[SIM27] an accepted run may end with a fact only beside a synchronous twin', () => {

@@ -3,7 +3,7 @@
  * unanswered write that it covers, but on machines a writer id outlives such a write and counts past its
  * dot.
  */
-import { type CapsuleOrAbsent, type Key, versionOf } from '@stormglass/core';
+import { afterRestart, type CapsuleOrAbsent, type Key, versionOf } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
 
 const dotsOf = (key: Key, capsule: CapsuleOrAbsent): readonly string[] =>
@@ -13,11 +13,16 @@ const dotsOf = (key: Key, capsule: CapsuleOrAbsent): readonly string[] =>
 
 /** As `invocation.attempt`: those that wrote, and none of whose dots was ever stored or read by another. */
 export function lostAttemptsIn(history: SimHistory): ReadonlySet<string> {
-  /** Dot → the attempt that made it; empty for that of a client. */
+  /** Dot → the attempt that made it; empty for that of a client or of a cluster start. */
   const makers = new Map<string, string>();
   const [wrote, kept] = [new Set<string>(), new Set<string>()];
   for (const entry of history) {
     const { kind } = entry;
+    // A start gives values new dots without saving them, so these may first appear in the clock of a write.
+    if (kind === 'start')
+      for (const [key, held] of entry.held)
+        for (const dot of dotsOf(key, afterRestart(held, entry.start)))
+          if (!makers.has(dot)) makers.set(dot, '');
     if (kind !== 'write-result' && kind !== 'get-result' && kind !== 'stored') continue;
     const attempt = kind === 'stored' ? '' : `${entry.invocation}.${entry.attempt}`;
     for (const dot of dotsOf(entry.key, entry.capsule)) {
