@@ -45,6 +45,19 @@ test('[SIM7] the workers of an ended machine run on after a compaction, and thei
   );
 });
 
+test('[LIV3] the faults have not healed while a machine is paused, even if its lease is still valid', async () => {
+  const client = [
+    { do: 'put', key: 'k', value: 1 },
+    { do: 'wait', durationMs: 300 },
+  ];
+  const pause = { id: 'pause', kind: 'pause', host: 'h2', atMs: 200, durationMs: 7_000 };
+  const { simulation, violations } = await play(2, [client], [pause]);
+  expect(violations).toEqual([]);
+  expect(simulation.history).toContainEqual(
+    expect.objectContaining({ kind: 'probe', what: 'A call through h2.2' }),
+  );
+});
+
 test('[SIM18] a full engine refuses a request for replicas, but the request must be answered', async () => {
   const client = [
     { do: 'put', key: 'k', value: 1 },

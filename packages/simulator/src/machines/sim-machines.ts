@@ -125,7 +125,7 @@ export class SimMachines {
 
   /**
    * Whether every host serves with all its workers, and they agree that they are the cluster and share it
-   * evenly.
+   * evenly. A paused machine does not serve, and may be evicted although its lease is still valid now.
    */
   get isWhole(): boolean {
     const { serving } = this;
@@ -138,6 +138,7 @@ export class SimMachines {
         const { machines, holders } = member.machine.view();
         const held = stores.filter((store) => holders.get(store)?.machine === member.serving?.id);
         return (
+          member.lifetime.isRunningAt(this.#world.queue.nowUs) &&
           member.workers?.isWhole === true &&
           member.machine.hasLease() &&
           !member.machine.view().isCompacting &&
