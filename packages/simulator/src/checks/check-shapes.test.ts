@@ -91,6 +91,26 @@ test('[FIT3] a run over unchanged data is not stopped, and has no entry even aft
   expect(kindsIn([CRASH, ...RETRIED], [], { ...same, ...REPORTED })).toEqual(['needless-mark']);
 });
 
+test('[FIT3] a generated key may stop a retry only if its response came after the failure', () => {
+  const kindsOf = (outcomeAtUs) =>
+    kindsIn(
+      [
+        {
+          ...charge('first', 'ben', 'drawn-1', undefined, false),
+          status: 400,
+          atUs: 1,
+          outcomeAtUs,
+        },
+        { kind: 'judged', run: 'first', atUs: 5 },
+        ended('first', 'function-failed'),
+        ended('retry', 'retry-does-not-fit'),
+      ],
+      [],
+      { runs: [{ customers: [['ben']], keys: 'drawn' }], idempotencyKeys: 'drawn' },
+    );
+  expect([kindsOf(4), kindsOf(6)]).toEqual([['needless-stop'], []]);
+});
+
 test('[FIT3] an entry is no fault where a request is dropped, or its keys are not declared', () => {
   const pay = { kind: 'pay', onFault: 'throw' };
   const kindsOf = (run, more = {}) =>

@@ -176,7 +176,7 @@ const isParallel = (shape: Shape): boolean =>
   ('isParallel' in shape && shape.isParallel) || (shape.kind === 'list' && shape.concurrency > 1);
 
 /** Whether every try of every run makes the same requests, and a service can tell each repeat. */
-function isOrdinary({ step, wasInterrupted }: Family): boolean {
+function isOrdinary({ step, wasInterrupted, arrived, isLate }: Family): boolean {
   const { shape, runs, faults, onMismatch, idempotencyKeys, takesNumbers = false } = step;
   const shapes = allShapesIn(shape);
   const lists = new Set(runs.flatMap(({ customers }) => customers.map(String)));
@@ -214,7 +214,11 @@ function isOrdinary({ step, wasInterrupted }: Family): boolean {
   const isCancelled = runs.some(({ cancelsAfterMs }) => cancelsAfterMs !== undefined);
   const isLent = onMismatch !== 'send' && runs.every(({ sends }) => sends !== true);
   const mayBeUnknown =
-    wasInterrupted || isCancelled || faults.length > 0 || shapes.some(isParallel);
+    wasInterrupted ||
+    isCancelled ||
+    faults.length > 0 ||
+    shapes.some(isParallel) ||
+    arrived.some(isLate);
   return keys !== 'drawn' || (isLent && !mayBeUnknown);
 }
 
