@@ -504,7 +504,9 @@ export class ClusterCalls {
       if (found === undefined || runsOn === undefined) return found;
       if (!(await this.#isRunning(found.answer.invocation, runsOn))) {
         const lost = { identity: found.identity, answer: { ...found.answer, commit } };
-        const { earlier } = await this.recordAnswer(lost);
+        // The run may be an accepted one whose outcome the controller has yet to save. So, like the
+        // provisional answer, the final one counts towards no budget until it is released.
+        const { earlier } = await this.recordAnswer({ ...lost, isAwaited: true });
         return earlier === undefined ? lost : { ...lost, answer: earlier };
       }
       await new Promise<void>(

@@ -2,6 +2,7 @@
 import { qualify } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { createStorageNode } from '../../cluster/server-roles.ts';
+import { ClusterCalls } from '../../gateway/cluster-calls.ts';
 import { ANSWER_GRACE_MS, ANSWER_TTL_MS } from '../../limits.ts';
 import { memoryStore } from '../../memory/memory-store.ts';
 import { plainDataCodec } from '../../memory/plain-data-codec.ts';
@@ -153,6 +154,44 @@ test('[STO51] the result of an accepted run is not evicted until it is released'
   stage.node.receive({ type: 'storage.release-answer', key: 'run', invocation: 'for run' });
   await stage.settle();
   expect(await stage.statesOf(['run'], true)).toEqual(['fact']);
+});
+
+test('[STO51] nor is the result of a run that was lost after cloud.commit(), once a lookup has made it final', async () => {
+  const stage = await new Stage().start();
+  const answer: InvocationAnswer = {
+    ...{ invocation: 'for run', consistency: 'lww', attempts: 1, durationUs: 5, sessionToken: '' },
+    results: new Map(),
+    failure: { type: 'stream-broken', detail: 'x'.repeat(LARGE / 2), hasCommitted: true },
+    commit: { id: 'try', number: 1, runsOn: '' },
+  };
+  await stage.commit('run', 0, { answer, isAwaited: true });
+
+  const { ports } = stage;
+  const calls = new ClusterCalls({
+    ports,
+    ring: new HashRing(['s1']),
+    incarnation: 1,
+    writer: 'api',
+  });
+  const recalled = calls.recall('run', 'for run');
+  for (let next = stage.sent.shift(); next !== undefined; next = stage.sent.shift()) {
+    const { to, message } = next;
+    if (message.type === 'scheduler.find-run')
+      calls.receive({ type: 'run-found', request: message.request, isRunning: false });
+    else (to === 'client' ? calls : stage.node).receive(message);
+    await stage.settle();
+  }
+  expect((await recalled)?.answer.commit).toEqual({ id: 'try', number: 1 });
+
+  const storedFailure = async () => {
+    const recall = { type: 'storage.recall', key: 'run', invocation: 'for run' };
+    return (await stage.ask('storage.recall-result', recall)).found?.answer.failure?.type;
+  };
+  await stage.commitAll(numbered('k', 6));
+  expect(await storedFailure()).toBe('stream-broken');
+  stage.node.receive({ type: 'storage.release-answer', key: 'run', invocation: 'for run' });
+  await stage.settle();
+  expect(await storedFailure()).toBe('answer-not-kept');
 });
 
 test('[STO7] results and facts are removed from the disk after a day, but a new record of the same key is not', async () => {
