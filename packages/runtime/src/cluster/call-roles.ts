@@ -1,7 +1,7 @@
 /**
- * The scheduler and the gateway of one machine. While the machine is suspended (has no lease), no run starts,
- * sends a request or returns its result. The machine may have been evicted, in which case its caches are
- * stale.
+ * The scheduler and the gateway of one machine. While the machine is suspended (has no lease), it takes no
+ * new run, and no run sends a request or returns its result. The machine may have been evicted, in which case
+ * its caches are stale.
  */
 import { gatewayWriterOf, type MachineId, type StorageId, offeredLabels } from '@stormglass/core';
 import { Gateway } from '../gateway/gateway.ts';

@@ -62,6 +62,18 @@ test('[EXIT3] a run that has committed keeps its credit, is not called again, an
   ]);
 });
 
+test('[SIM42] only a machine without a lease may call a run that has committed, and nothing may follow', () => {
+  const run = { commits: true };
+  const failed = [...accepted('failed', 'stream-broken'), at('parcel'), at('machine-end')];
+  const call = at('service-call', 2);
+  const fenced = [...failed, { ...call, isWithoutLease: true }];
+  expect(judged(run, fenced, CREDIT, HANDLED)).toEqual([]);
+  expect(judged(run, [...failed, call], CREDIT, HANDLED)).toEqual(['ran-after-commit']);
+  expect(judged(run, [...fenced, at('parcel', 3)], CREDIT, HANDLED)).toEqual(['booked-twice']);
+  const twoCredits = [CREDIT[0], JSON.stringify([name, name])];
+  expect(judged(run, fenced, twoCredits, HANDLED)).toEqual(['exit-effect']);
+});
+
 test('[SIM30] a stream may succeed without a chunk only if its caller has left before the answer', () => {
   const after = (hangsUpAfterMs?: number) =>
     judged({ hangsUpAfterMs }, answered('ok'), CREDIT, USAGE);

@@ -78,9 +78,14 @@ function violationsOfStep(
     const handled = Number(effects.values.get(exitKeyOf(name, 'handled')) ?? 0);
     const parcels = history.filter((entry) => entry.kind === 'parcel' && entry.name === name);
     const chunks = history.filter((entry) => entry.kind === 'chunk' && entry.name === name);
-    const calls = history.filter((entry) => entry.kind === 'service-call' && entry.name === name);
+    const calls = history
+      .filter((entry) => entry.kind === 'service-call')
+      .filter((entry) => entry.name === name);
     const firstExit = parcels[0] ?? chunks[0];
-    const isCalledAfter = firstExit && calls.some(({ atUs }) => atUs > firstExit.atUs);
+    // SIM42: a call without a lease is judged by its effects alone.
+    const isCalledAfter =
+      firstExit &&
+      calls.some(({ atUs, isWithoutLease }) => atUs > firstExit.atUs && isWithoutLease !== true);
     const tookMs = request === undefined ? 0 : (request.atUs - request.sinceUs) / 1_000;
     const hasLeft = (run.hangsUpAfterMs ?? Infinity) <= tookMs;
     const has = `${credits} credits and ${usage} entries of usage`;

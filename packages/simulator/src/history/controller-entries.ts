@@ -142,6 +142,8 @@ export interface ServiceCallEntry {
   readonly scheduledAt?: string | undefined;
   /** The key whose change has led to it. */
   readonly changed?: Key | undefined;
+  /** The machine's lease had expired when the function was called. */
+  readonly isWithoutLease?: true | undefined;
 }
 
 /** The keys that key triggers watch begin with this. */

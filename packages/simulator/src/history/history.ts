@@ -98,6 +98,8 @@ export interface CalledEntry {
   readonly call: string;
   readonly function: FunctionName;
   readonly values: readonly (string | undefined)[];
+  /** The machine's lease had expired when the function was called. */
+  readonly isWithoutLease?: true | undefined;
 }
 
 /** How a function has ended, unless it was cancelled. */

@@ -12,8 +12,10 @@ export class MachineRecorder {
   isMuted = false;
   readonly #name: string;
   readonly #record: (entry: HistoryEntry) => void;
+  readonly #hasLease: () => boolean;
 
-  constructor(name: string, record: (entry: HistoryEntry) => void) {
+  constructor(name: string, record: (entry: HistoryEntry) => void, hasLease: () => boolean) {
+    this.#hasLease = hasLease;
     this.#name = name;
     this.#record = record;
   }
@@ -23,8 +25,10 @@ export class MachineRecorder {
   }
 
   readonly record = (entry: HistoryEntry): void => {
-    if (!this.isMuted) this.#record(entry);
-    else this.#noteLeftOut(entry);
+    if (this.isMuted) this.#noteLeftOut(entry);
+    else if (entry.kind === 'called' && !this.#hasLease())
+      this.#record({ ...entry, isWithoutLease: true });
+    else this.#record(entry);
   };
 
   sinkOf(sink: EventSink): EventSink {

@@ -142,7 +142,7 @@ export class SimMachine {
     const exact = simClock(queue, new WallClock(queue, EXACT_CLOCK));
     const { wallMs, jumpedAheadMs } = this.#timekeeper;
     this.#clock = scenario.clockWaitMs === undefined ? exact : { ...exact, wallMs, jumpedAheadMs };
-    this.recorder = new MachineRecorder(this.name, world.record);
+    this.recorder = new MachineRecorder(this.name, world.record, () => this.machine.hasLease());
     this.#messages = new MessageRecorder(this.recorder.record, () => queue.nowUs);
     ({ promise: this.lost, resolve: this.#lose } = Promise.withResolvers<'lost'>());
     const hub = {

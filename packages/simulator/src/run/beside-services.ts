@@ -25,6 +25,7 @@ export function entryBesideServices(entry: HistoryEntry): HistoryEntry | undefin
   return {
     ...{ kind: 'service-call', atUs: entry.atUs, run: place.invocation },
     name: entry.function === LIMITED_FUNCTION ? `${String(name)}/${place.node}` : String(name),
+    isWithoutLease: entry.isWithoutLease,
     scheduledAt:
       entry.function === EFFECT_FUNCTION && typeof third === 'string' ? third : undefined,
     changed: entry.function === copier.name && isRecord(third) ? String(third['key']) : undefined,
