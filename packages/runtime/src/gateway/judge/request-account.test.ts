@@ -244,6 +244,45 @@ test.each(
   }),
 )('[JUDGE5] [JUDGE6] %s', (_, script) => expectPlay(script));
 
+describe('[JUDGE7] a request that was sent beside an equal open one, before a checkpoint', () => {
+  const START = `
+    key=ben body=tea -> sent, 201
+    retry
+    key=ann body=tea -> sent as moved, 201
+    checkpoint -> moved`;
+
+  test.each(
+    Object.entries({
+      'needs no action once a later segment has made the open one too': `
+      checkpoint -> moved
+      key=ben body=tea -> sent, 201
+      checkpoint -> withdrawn
+      end -> no mark`,
+      'is withdrawn together with each other such request': `
+      key=cy body=tea -> sent as moved, 201
+      checkpoint -> moved, moved
+      key=ben body=tea -> sent, 201
+      end -> withdrawn, withdrawn`,
+      'stays if the open one never comes': `
+      end -> moved, open`,
+      'stays for a retry if the segment that made the open one has failed': `
+      key=ben body=tea -> sent, 201
+      retry
+      end -> moved, open`,
+      'does not hide a finding of the same host that nothing can clear': `
+      key=k0 body=cake -> sent, 500
+      key=k1 body=cake -> sent as after-doubt, 201
+      checkpoint
+      key=ben body=tea -> sent, 201
+      checkpoint
+      end -> after-doubt`,
+    }),
+  )('%s', (_, script) => {
+    const lines = linesOf(START + script);
+    expect(playRequests(lines, 'send')).toEqual(lines);
+  });
+});
+
 test('a checkpoint tells which calls, rounds and items have ended', () => {
   const checkpoint: GivenOutcomes = new Map([
     ['first', { status: 'skipped' }],

@@ -7,7 +7,7 @@
  * case.
  */
 import { pathOfCallName } from '@stormglass/core';
-import { ACCOUNTED_KEPT_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
+import { ACCOUNTED_KEPT_MAX, MARKED_CASES_MAX, MARKED_HOSTS_MAX } from '../../limits.ts';
 import {
   type Findings,
   type KeptKeyedRequests,
@@ -52,19 +52,28 @@ const placeOf = ({ call, method, host, lookup }: EarlierRequest): string =>
 
 const asReported = (one: RequestFinding): RequestFinding => ({ ...one, isTold: true });
 
+const asFinal = (one: RequestFinding): RequestFinding => ({ ...one, clearedBy: undefined });
+
 function firstOfEachHost(findings: readonly RequestFinding[] = []): RequestFinding[] {
   const all = Array.from(Map.groupBy(findings, ({ host }) => host).values(), ([one]) => one ?? []);
   return all.flat().slice(0, MARKED_HOSTS_MAX);
 }
 
-/** A mark names the first mismatch and the first reused response of its host, so both are kept. */
+/**
+ * A mark names the first mismatch and the first reused response of its host, so both are kept. Findings that
+ * can be cleared are kept one by one, since none can stand for another. Those beyond the limit become final.
+ */
 function findingsToKeep(findings: readonly RequestFinding[]): RequestFinding[] | undefined {
-  const { mismatches, reuses } = Object.groupBy(findings, ({ kind }) =>
+  const clearable = new Set(
+    findings.filter(({ clearedBy }) => clearedBy !== undefined).slice(0, MARKED_CASES_MAX),
+  );
+  const final = findings.filter((one) => !clearable.has(one)).map(asFinal);
+  const { mismatches, reuses } = Object.groupBy(final, ({ kind }) =>
     kind === 'reused-response' ? 'reuses' : 'mismatches',
   );
   return findings.length === 0
     ? undefined
-    : [mismatches, reuses].flatMap((all) => firstOfEachHost(all));
+    : [...firstOfEachHost(mismatches), ...clearable, ...firstOfEachHost(reuses)];
 }
 
 export class RequestAccount {
@@ -96,18 +105,24 @@ export class RequestAccount {
   findings(): Findings {
     const { all, inherited } = this.#requests;
     // A retry is a different run, so each segment reports the mismatches of committed segments again.
-    const earlier = inherited.findings ?? [];
+    const { cleared = [], earlier = [] } = Object.groupBy(inherited.findings ?? [], (one) =>
+      this.#isCleared(one) ? 'cleared' : 'earlier',
+    );
+    const mismatches = [
+      ...this.#mismatches(),
+      ...this.#reuses(),
+      ...earlier.map(asReported),
+    ].filter(({ host }) => !this.#isHarmless(host));
     const unaccounted = new Set(all.filter((one) => this.#needsPerson(one)));
     return {
-      mismatches: [...this.#mismatches(), ...this.#reuses(), ...earlier.map(asReported)].filter(
-        ({ host }) => !this.#isHarmless(host),
-      ),
+      mismatches: this.#calls === undefined ? mismatches.map(asFinal) : mismatches,
       unaccounted: [...unaccounted]
         .filter((one) => !this.#mayComeAgain(one))
         .map((one) => openFindingOf(this.#causeOf(one), one)),
-      withdrawn: all
-        .filter((request) => wasReported(request.state) && !unaccounted.has(request))
-        .map(({ id }) => id),
+      withdrawn: [
+        ...all.filter((request) => wasReported(request.state) && !unaccounted.has(request)),
+        ...cleared.filter(({ host }) => !this.#isHarmless(host)),
+      ].map(({ id }) => id),
     };
   }
 
@@ -126,7 +141,13 @@ export class RequestAccount {
             }))
           : this.#leftAt(calls),
       findings: findingsToKeep(
-        calls ? [...findings, ...this.#mismatches(), ...this.#reuses()] : findings,
+        calls
+          ? [
+              ...findings.filter((one) => !this.#isCleared(one)),
+              ...this.#mismatches(),
+              ...this.#reuses(),
+            ]
+          : findings,
       ),
       accounted: calls === undefined ? inherited.accounted : this.#accountedIds(),
       stopped: more.stopped,
@@ -299,8 +320,17 @@ export class RequestAccount {
       const { mismatch } = request;
       if (mismatch === undefined || this.#requests.claimOn(request, attempt) === undefined)
         return [];
-      return this.#stands(request, mismatch) ? findingOf(mismatch.kind, request) : [];
+      if (!this.#stands(request, mismatch)) return [];
+      const other = this.#requests.get(mismatch.of ?? '');
+      const mayBeCleared = mismatch.kind === 'moved' && other !== undefined && this.#isOpen(other);
+      return { ...findingOf(mismatch.kind, request), ...(mayBeCleared && { clearedBy: other.id }) };
     });
+  }
+
+  /** Whether this attempt has made the open request that a finding of an earlier segment was waiting for. */
+  #isCleared({ clearedBy = '' }: RequestFinding): boolean {
+    const other = this.#requests.get(clearedBy);
+    return other !== undefined && this.#requests.statusOf(other, this.#end.attempt) === 'repeated';
   }
 
   #stands(

@@ -139,6 +139,11 @@ const requestFinding = z.object({
   /** Absent if it is unknown. */
   hasCallKey: z.boolean().optional(),
   otherKey: z.string().optional(),
+  /**
+   * For `moved`, while the run continues: the id of the equal open request. If a later segment makes that
+   * request too, the two were separate operations, and the finding is withdrawn.
+   */
+  clearedBy: z.string().optional(),
   /** An earlier segment has already reported the finding. */
   isTold: z.boolean().optional(),
 });
@@ -151,11 +156,11 @@ export const findingKinds = requestFinding.shape.kind.options;
 
 /** The repeat guard's findings at the end of a segment. */
 export const findings = z.object({
-  /** Findings that no later segment can clear. */
+  /** Findings that no later segment can clear, unless they have `clearedBy`. */
   mismatches: z.array(migratedFinding),
   /** The requests that need attention and whose calls cannot run again. */
   unaccounted: z.array(migratedFinding),
-  /** The ids of requests that a checkpoint reported and that are now accounted for. */
+  /** The ids of findings that a checkpoint reported and that need no action any more. */
   withdrawn: z.array(z.string()),
 });
 export type Findings = z.infer<typeof findings>;

@@ -18,3 +18,21 @@ test('a stored mark distinguishes a repeated or abandoned request from one that 
   });
   expect(ofRepeats).toEqual(['moved', 'reused-key', 'after-doubt', 'unknown', 'open']);
 });
+
+test('a checkpoint marks the trace only for a mismatch that no later segment can clear', () => {
+  const final = {
+    kind: 'moved',
+    node: 'pay',
+    method: 'POST',
+    host: 'bank',
+    id: 'a',
+    key: 'a',
+  } as const;
+  const clearable = { ...final, id: 'b', clearedBy: 'open' };
+  const isMarked = (continues: boolean, ...mismatches) =>
+    marksOfFindings({ mismatches, unaccounted: [] }, continues)[0]?.line?.repeatedRequest !==
+    undefined;
+  expect(isMarked(true, clearable)).toBe(false);
+  expect(isMarked(true, clearable, final)).toBe(true);
+  expect(isMarked(false, clearable)).toBe(true);
+});

@@ -143,7 +143,11 @@ export function marksOfFindings(
     if (first === undefined) return [];
     const mark = markOf(host, first, all);
     if (continues && untold === undefined) return { mark };
-    const isFinal = !continues || mismatches.includes(first);
+    const isFinal =
+      !continues ||
+      mismatches.some(
+        (one) => one.host === host && one.isTold !== true && one.clearedBy === undefined,
+      );
     const line = { level: 'warn', node: mark.node, text: mark.message } as const;
     return { mark, line: isFinal ? { ...line, repeatedRequest: { host } } : line };
   });

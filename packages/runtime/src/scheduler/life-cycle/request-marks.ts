@@ -97,7 +97,10 @@ export function markedAnswer(
   const [own, open] = answer.failure === undefined ? [unaccounted, []] : [[], unaccounted];
   const judged = marksOfFindings({ mismatches, unaccounted: own }, answer.checkpoint !== undefined);
   const byHost = new Map<string, MarkLine | undefined>(judged.map((one) => [one.mark.host, one]));
-  const mismatched = new Set(mismatches.map(({ host }) => host));
+  // A mismatch that may be withdrawn cannot stand in for the abandoned requests of its host.
+  const mismatched = new Set(
+    mismatches.flatMap(({ host, clearedBy }) => (clearedBy === undefined ? host : [])),
+  );
   for (const [host, all] of Map.groupBy(abandoned, (one) => one.host))
     if (!mismatched.has(host)) byHost.set(host, withAbandoned(invocation, all, byHost.get(host)));
   const marked = [...byHost.values()].filter((one) => one !== undefined).slice(0, MARKED_HOSTS_MAX);
