@@ -75,6 +75,9 @@ const takesTurns = (note: StartNote | ChangeNote): boolean =>
 /** The memory limit for changes with a cause that wait for room, in a space other than `main`. */
 const HELD_BYTES_MAX = 16 * 1024 * 1024;
 
+/** Up to this many notes in delivery, a change that waits for room lets the notes behind it pass. */
+const PASSED_NOTES_MAX = 10_000;
+
 const heldBytesOf = ({ key, before = '', value = '' }: ChangeNote): number =>
   1_024 + key.length + before.length + value.length;
 
@@ -168,7 +171,7 @@ export class NoteRuns {
 
   /**
    * Resolves when each note has its run, is slowed, or waits for an earlier run of its key. In `main`, this
-   * may block for as long as the queue is full.
+   * blocks while the queue is full and too many changes wait for room.
    * @param remove calls `onRemoved` when the note has been removed permanently
    */
   async take(
@@ -355,6 +358,8 @@ export class NoteRuns {
     };
     const line = note.kind === 'change' && this.#waitsForRoom(note) ? note.trigger : '';
     if (!this.#lines.isBusy(line) && (await attempt()) === true) return true;
+    // A signal behind this change may be what frees the queue.
+    if (takesTurns(note) && this.#delivering.size <= PASSED_NOTES_MAX) onSlowed();
     return (await this.#lines.run(() => repeat(scope, attempt, pauseMsAfter), line)) === true;
   }
 

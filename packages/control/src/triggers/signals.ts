@@ -69,7 +69,8 @@ const WAIT_NAME_LENGTH_MAX = 200;
 
 const STARTS_UNKNOWN: Failure = {
   type: 'unavailable',
-  detail: 'Starts and resumes sent by functions are still being delivered. Try again.',
+  detail:
+    'Starts and resumes sent by functions are still being delivered. Try again, or resume the run by its id.',
 };
 
 const pauseMsAfter = (failures: number): number => backOffMs(failures, 10, 1_000);
@@ -98,15 +99,10 @@ export class Signals {
     const taken = this.#whenTaken(address.dag)
       .then(() => this.#lines.whenDelivered(address))
       .then(() => true);
-    const { timers } = this.#deps.cluster.ports;
+    const { timers } = this.#deps.invocations.scope;
     const isTaken = await within(timers, TAKEN_MS_MAX, taken);
-    if (isTaken) return this.#named.runToResume(address, key);
-    // A full queue blocks all notes, but that must not stop a request from reaching a run that is already
-    // waiting.
-    const run = this.#lines.isBusy({ run: '', address })
-      ? undefined
-      : await this.#named.runToResume(address, key);
-    return run?.ok === true ? run : fail(STARTS_UNKNOWN);
+    // Even a run that is waiting may be the wrong one: an undelivered note may resume or replace it first.
+    return isTaken ? this.#named.runToResume(address, key) : fail(STARTS_UNKNOWN);
   }
 
   /** Resolves when no signal is changing a run any more. Call after the scope has ended. */

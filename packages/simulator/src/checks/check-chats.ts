@@ -14,9 +14,6 @@ import { hasChangedController } from './check-accepted.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
-/** How long a resume by name waits for the starts and resumes that were committed before it. */
-export const BACKLOG_WAIT_US = 3_000_000;
-
 /** A message, as its client knows it. */
 interface Message {
   readonly turn: number;
@@ -48,21 +45,6 @@ function messageOf(history: SimHistory, name: string, turn: number): Message {
     disposition: hasCommitted ? 'taken' : 'unknown',
     isTold: atRest && atRest.needsPerson === true,
   };
-}
-
-/** [SIM41] Whether a function sent this message, and a later request stopped waiting for its delivery. */
-function mayBeOvertaken(history: SimHistory, { name, turns }: ChatStep, turn: number): boolean {
-  const later = turns.flatMap((_, other) => (other > turn ? turnNameOf(name, other) : []));
-  return (
-    turns[turn]?.by === 'function' &&
-    history.some(
-      (entry) =>
-        entry.kind === 'requested' &&
-        entry.what === 'chat message' &&
-        later.includes(entry.name) &&
-        entry.atUs - entry.sinceUs >= BACKLOG_WAIT_US,
-    )
-  );
 }
 
 function* wrongMessages(
@@ -99,9 +81,8 @@ function* wrongMessages(
       yield `has not received the message ${turn}, and nobody was told`;
     meet('a resume for no run or for several is told of', times === 0 && isTold === true);
   }
-  const ordered = messages.filter(({ turn }) => !mayBeOvertaken(history, step, turn));
   const isTaken = (turn: number): boolean =>
-    ordered.some((message) => message.turn === turn && message.disposition === 'taken');
+    messages.some((message) => message.turn === turn && message.disposition === 'taken');
   for (const log of logs) {
     const taken = log.heard.filter(isTaken);
     if (taken.some((turn, at) => turn < (taken[at - 1] ?? 0)))
@@ -111,7 +92,7 @@ function* wrongMessages(
     // While the only run takes a later message, none since its start can have found it absent. A run has no
     // address from its failure until its retry.
     const until = Math.min(taken.at(-1) ?? 0, step.failsAt ?? Infinity);
-    const passed = ordered.find(
+    const passed = messages.find(
       ({ turn, disposition }) =>
         turn >= log.turn && turn < until && disposition !== 'unknown' && !log.heard.includes(turn),
     );

@@ -13,7 +13,6 @@ import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
 import { isAppending } from '../workload/appending-functions.ts';
 import { OF_CALLS } from './check-flows.ts';
 import type { Violation } from './violation.ts';
-import { BACKLOG_WAIT_US } from './check-chats.ts';
 
 /**
  * After the end of a fault, a single server may need the timeout of an attempt and then that of a request to
@@ -26,6 +25,8 @@ const PROBE_MS_MAX = 5_000;
 const SHORT_TIMEOUT_MS = 1_000;
 /** A controller that works through a backlog saves at least this often. */
 const BACKLOG_GAP_US_MAX = 1_000_000;
+/** How long a resume by name waits for the starts and resumes that were committed before it. */
+const BACKLOG_WAIT_US = 3_000_000;
 
 /** The refusals that clients of drawn workloads bring about themselves. */
 const OWN_DOING: ReadonlySet<ProblemType> = new Set([

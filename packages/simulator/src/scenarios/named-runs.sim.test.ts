@@ -43,17 +43,17 @@ test('[NAME1] each message reaches one round, in its order, and the checker know
   );
 });
 
-test.each([
-  [2_999_999, ['chat has received its messages in the order 2, 1']],
-  [3_000_000, []],
-])('[SIM41] a request that took %i µs overtakes the message of a function', (atUs, alarms) => {
+test('[NAME1] a request must not overtake the message of a function, however long it has waited', () => {
+  const atUs = 3_000_000;
   const log = { turn: 1, heard: [2, 1] };
   const history = [
     { kind: 'looked-up', name: 'chat/1', status: 'succeeded', isLast: false },
     { kind: 'requested', what: 'chat message', name: 'chat/2', outcome: 'ok', sinceUs: 0, atUs },
     { kind: 'effects', values: new Map([[chatKeyOf('chat', 0), JSON.stringify(log)]]) },
   ];
-  expect(checkChats(history, scenario).map(({ sentence }) => sentence)).toEqual(alarms);
+  expect(checkChats(history, scenario).map(({ sentence }) => sentence)).toEqual([
+    'chat has received its messages in the order 2, 1',
+  ]);
 });
 
 test.each(['1', '3'])(

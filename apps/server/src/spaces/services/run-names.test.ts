@@ -1,5 +1,8 @@
 // Runs with names, and the callbacks that find them: early, twice, late and for nobody.
-import { expect, test } from 'vitest';
+import { Dispatch } from '@stormglass/control';
+import { ManualClock } from '@stormglass/control/testkit';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
 import { startShop } from '../../testkit/test-shop.ts';
 
 const ORDERS = {
@@ -120,6 +123,52 @@ test('a request for none or for several is refused, and its repeat reaches no la
   await order(1);
   expect(await pay(1)).toMatchObject({ code: 409, type: 'ambiguous-name' });
   expect(sent()).toEqual(['1/card']);
+});
+
+/** An app in which the order 1 waits. `pay` resumes it by name. */
+async function startWithWaitingOrder() {
+  const clock = new ManualClock(Date.now);
+  const server = await makeTestApp({ clock });
+  onTestFinished(() => server.app.close());
+  const send = (method: 'PUT' | 'POST', path: string, body: object) =>
+    server.send(method, `/api/v1/${path}`, body);
+  await send('PUT', 'functions/take', { source: 'export default (order) => order' });
+  await send('PUT', 'functions/ship', { source: 'export default (order, payment) => payment' });
+  await send('PUT', 'dags/orders', ORDERS);
+  await send('POST', 'dags/orders/invocations', { arguments: { take: { order: { id: 1 } } } });
+  await server.settled();
+  const { notes } = server.cluster.client;
+  const pay = () => send('POST', 'dags/orders/resume', { name: 1, node: 'paid', value: 'card' });
+  return { clock, notes, send, pay };
+}
+
+test('a request is refused while earlier notes are undelivered, even if a run with the name waits', async () => {
+  const { clock, notes, pay } = await startWithWaitingOrder();
+  const asked = Promise.withResolvers<void>();
+  vi.spyOn(notes, 'whenTaken').mockImplementationOnce(() => {
+    asked.resolve();
+    return Promise.withResolvers<void>().promise;
+  });
+  const refused = pay();
+  await asked.promise;
+  await clock.advance(3_000);
+  expect((await refused).json()).toMatchObject({ status: 503, type: 'unavailable' });
+  expect((await pay()).statusCode).toBe(202);
+});
+
+test('a key trigger that waits for room in the queue does not hold up a request', async () => {
+  const { send, pay } = await startWithWaitingOrder();
+  await send('PUT', 'functions/restock', { source: 'export default (change) => change' });
+  await send('PUT', 'triggers/stock', { function: 'restock', key: { prefix: 'stock:' } });
+  const refusal = Promise.withResolvers<void>();
+  const admits = vi.spyOn(Dispatch.prototype, 'admits').mockImplementation(() => {
+    refusal.resolve();
+    return false;
+  });
+  onTestFinished(() => admits.mockRestore());
+  await send('PUT', 'keys/stock:tea', { value: 1 });
+  await refusal.promise;
+  expect((await pay()).statusCode).toBe(202);
 });
 
 test('a function reaches one run, and needs attention for none or several, but not for a repeat', async () => {
