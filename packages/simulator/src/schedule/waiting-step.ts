@@ -4,7 +4,7 @@
  */
 import type { ConsistencyLevel, Dag, DagEdge, DagNode, Key, WorkerId } from '@stormglass/core';
 
-type PlannedDag = Pick<Dag, 'name' | 'nodes' | 'edges'>;
+type PlannedDag = Pick<Dag, 'name' | 'nodes' | 'edges' | 'onMismatch'>;
 
 /** A request about the run, `afterMs` from its 202. */
 export type RunRequest = { readonly afterMs: number } & (
@@ -163,6 +163,8 @@ export function planOf(step: WaitingStep): WaitingPlan {
     name,
     nodes: [peek, stage(FIRST_STAGE, 0), ...nodes, stage(LAST_STAGE, 0)],
     edges: [{ from: 'peek', to: FIRST_STAGE }, previous(FIRST_STAGE, LAST_STAGE), ...edges],
+    // After a crash a stage may draw another ticket, and the checks expect its run to continue.
+    ...(step.pays === true && { onMismatch: 'send' }),
   });
   const stages = new Map<string, string | undefined>([
     [FIRST_STAGE, undefined],
