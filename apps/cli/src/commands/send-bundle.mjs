@@ -163,6 +163,11 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
             'service, run `stormglass rollback`, and give this folder a different "project" in ' +
             'stormglass.json.',
         ]),
+    ...(answer.settingChanges ?? []).flatMap(({ name, setting, to }) =>
+      setting === 'rollbackOn4xx' && to === undefined
+        ? `${name}: without "rollbackOn4xx" in its "http", a run that answers 400 to 499 after a write fails.`
+        : [],
+    ),
     ...remarksOnSpared(answer.spared ?? []),
     ...(answer.waitingRuns ?? []).flatMap(remarksOnWaiting),
     ...breaks.map((name) => `The new parameters do not fit the DAG ${name}.`),

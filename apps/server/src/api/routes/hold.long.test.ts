@@ -59,8 +59,12 @@ async function start() {
     ...{ bank, service, send, define, run, dag },
     posts: () => service.received.filter(({ method }) => method === 'POST').length,
     order: () => run({ arguments: { basket: { order: ORDER } } }),
-    tryAlone: (hold: object, order: object = ORDER) =>
-      send('POST', 'functions/charge/invocations?dryRun=hold', { arguments: { order }, hold }),
+    tryAlone: (hold: object, order: object = ORDER, onMismatch?: string) =>
+      send('POST', 'functions/charge/invocations?dryRun=hold', {
+        arguments: { order },
+        hold,
+        onMismatch,
+      }),
     requestsOf: async ({ invocation }) =>
       (await send('GET', `invocations/${invocation}/trace`)).events.filter(
         (event) => event.kind === 'fetch.finished' && event.method === 'POST',
@@ -170,7 +174,7 @@ test('[FETCH12] a request that a dry run is told to send has the keys of its run
   bank.isDown = false;
   const next = { invocation: givenUp.invocation, node: 'pay', send: 'next:charge' };
   expect(await tryAlone(next, { total: 31 })).toMatchObject({ type: 'retry-does-not-fit' });
-  await tryAlone(next);
+  await tryAlone(next, { total: 31 }, 'send');
   await define('undo', '(requests) => requests');
   await send('PUT', 'dags/shop', { ...dag, onFailure: { function: 'undo' } });
   await send('POST', 'invocations/cancel', { ids: [givenUp.invocation], status: 'failed' });
