@@ -26,26 +26,22 @@ async function start() {
   return { ...app, send, run, seen };
 }
 
-test('[NOTE8] an update with keepTtl keeps the moment of expiry at every level', async () => {
+test('[NOTE8] an update keeps the moment of expiry at every level', async () => {
   await using app = await start();
   for (const level of allLevels) {
     await app.send('PUT', `keys/${level}`, { value: 1, ttlMs: 3_600_000 });
     const { expiresAt } = await app.send('GET', `keys/${level}`);
     const { result } = await app.run(
       `const before = await cloud.expiresAt('${level}');
-      for (const _ of [1, 2]) await cloud.update('${level}', (n) => n + 1, { keepTtl: true });
+      for (const _ of [1, 2]) await cloud.update('${level}', (n) => n + 1);
       return [before, await cloud.expiresAt('${level}'), await cloud.expiresAt('none')];`,
       level,
     );
     expect(result).toEqual([expiresAt, expiresAt, null]);
     expect(await app.send('GET', `keys/${level}`)).toMatchObject({ value: 3, expiresAt });
   }
-  const { invocation } = await app.run(`await cloud.update('lww', (n) => n + 1)`);
-  await app.settled();
+  await app.run(`await cloud.update('lww', (n) => n + 1, { keepTtl: false })`);
   expect(await app.send('GET', 'keys/lww')).not.toHaveProperty('expiresAt');
-  expect(JSON.stringify(await app.send('GET', `invocations/${invocation}/trace`))).toContain(
-    'dropped the expiry of lww',
-  );
 });
 
 test('[NOTE7] a trigger with `on` runs once for each change, with its cause and the value before', async () => {
