@@ -131,6 +131,8 @@ const keyWrite = z.object({
     .optional(),
   /** Its run is marked for a lost update. `other` is the run whose write it missed, if that was traced. */
   lostUpdate: z.object({ other: z.string().optional() }).optional(),
+  /** On the first page: it is an update, and the key's value does not descend from it. */
+  lost: z.boolean().optional(),
 });
 export type KeyWrite = z.infer<typeof keyWrite>;
 

@@ -40,6 +40,10 @@ export function readKeyWrites(
   const keyText = JSON.stringify(key);
   const commits = commitsWithin(reader, keyText, period);
   const { missed } = missedBy(reader, keyText, commits);
+  const search = { fromMs: 0, isLate: searchDeadline() };
+  const judged = period.beforeUs < Infinity ? undefined : updatesOfKey(store, key, search, reader);
+  const lost = judged?.updates.filter(({ isLost }) => isLost) ?? [];
+  const lostAt = new Set(lost.map(({ invocation, atMs }) => `${invocation} ${atMs}`));
   const writes = commits.map((commit): KeyWrite => {
     const { etag = '', version, timeUs, invocation, event, preview, read } = commit;
     const other = missed.get(commit);
@@ -54,11 +58,13 @@ export function readKeyWrites(
       preview,
       read: read && { etag: read.etag, version: read.version, preview: read.preview },
       lostUpdate: other && { other: other.invocation },
+      ...(lostAt.has(`${invocation} ${timeUs / 1_000}`) && { lost: true }),
     };
   });
-  if (period.beforeUs < Infinity) return { writes, updates: undefined };
-  const search = { fromMs: 0, isLate: searchDeadline() };
-  const { updates, incomplete } = updatesOfKey(store, key, search, reader);
-  const lost = updates.filter(({ isLost }) => isLost).length;
-  return { writes, updates: { total: updates.length, lost, ...(incomplete && { incomplete }) } };
+  if (judged === undefined) return { writes, updates: undefined };
+  const { updates, incomplete } = judged;
+  return {
+    writes,
+    updates: { total: updates.length, lost: lost.length, ...(incomplete && { incomplete }) },
+  };
 }

@@ -149,6 +149,7 @@ export class StoryTable {
         return {
           ...row,
           kind: 'read',
+          operation: step.operation.kind === 'all' ? 'all' : 'get',
           siblings: formatSiblings(result.value),
           ...this.#read(access, formatValue(result.value), state),
         };
@@ -156,6 +157,7 @@ export class StoryTable {
         return {
           ...row,
           kind: 'write',
+          operation: access.event?.kind === 'cache.write' ? access.event.operation : 'put',
           replica: this.#replicaOf(access),
           ...this.#write(access, formatValue(result.value), state),
         };

@@ -142,6 +142,7 @@ export interface StoryRead extends Pick<ReadFacts, 'rule' | 'required' | 'held'>
 export interface ReadEvent extends RunEventBase {
   readonly facts: StoryRead;
   readonly kind: 'read';
+  readonly operation: 'get' | 'all';
   readonly siblings: readonly string[];
   readonly outcome: 'hit' | 'miss' | 'upstream';
   readonly rule: ReadRule;
@@ -159,9 +160,14 @@ export interface ConflictEvent extends RunEventBase {
   readonly reason: string;
 }
 
+export interface WriteEvent extends RunEventBase {
+  readonly kind: 'write';
+  readonly operation: 'put' | 'merge' | 'delete';
+}
+
 /** `skipped`: a `put … if` whose condition was false. `refused`: the access or the function failed. */
 export interface ActionEvent extends RunEventBase {
-  readonly kind: 'write' | 'flush' | 'skipped' | 'refused';
+  readonly kind: 'flush' | 'skipped' | 'refused';
 }
 
 /** A line that belongs to no run. */
@@ -171,4 +177,4 @@ export interface StageEvent extends EventBase {
   readonly verb: string;
 }
 
-export type StoryEvent = ReadEvent | ConflictEvent | ActionEvent | StageEvent;
+export type StoryEvent = ReadEvent | WriteEvent | ConflictEvent | ActionEvent | StageEvent;

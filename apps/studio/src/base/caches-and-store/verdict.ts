@@ -1,5 +1,4 @@
 /** The words for what a comparison means in its story, beyond what its rows say. Pure. */
-import { LWW_WRITER } from '@stormglass/core';
 import {
   type Caption,
   captionOf,
@@ -8,6 +7,7 @@ import {
   verdictOf,
 } from '../clock-glyph/vector-order.ts';
 import { isTagged } from '../clock-glyph/version-graph.ts';
+import { timestampOf } from './key-state.ts';
 
 const staleWords = (behind: string, ahead: string): Caption => ({
   tone: 'warn',
@@ -21,14 +21,12 @@ export const staleCaption = (behind: NamedVersion, ahead: NamedVersion): Caption
     ? staleWords(behind.name, ahead.name)
     : captionOf([behind, ahead]);
 
-const timeOf = ({ version }: NamedVersion): number => version[LWW_WRITER] ?? 0;
-
 /** For two writes of which neither saw the other. Timestamps cannot show that. */
 export function raceCaption(left: NamedVersion, right: NamedVersion): Caption | undefined {
   if (!isTagged(left.version) || !isTagged(right.version)) return captionOf([left, right]);
-  const { name } = timeOf(left) > timeOf(right) ? left : right;
+  const { name } = timestampOf(left) > timestampOf(right) ? left : right;
   const winner =
-    timeOf(left) === timeOf(right)
+    timestampOf(left) === timestampOf(right)
       ? 'Their times are equal, and one wins.'
       : `The later time, ${name === 'You' ? 'yours' : `${name}’s`}, wins.`;
   return { tone: 'bad', title: 'Last writer wins', text: `Neither saw the other. ${winner}` };

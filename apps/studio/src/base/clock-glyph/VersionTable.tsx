@@ -38,6 +38,8 @@ export interface VersionGroup {
    */
   readonly kind?: 'compared' | 'join' | 'put' | undefined;
   readonly caption?: Caption | undefined;
+  /** The words of a line above the group. */
+  readonly divider?: string | undefined;
 }
 
 export interface VersionTableProps {
@@ -233,7 +235,12 @@ export function VersionTable(props: VersionTableProps) {
   const layout = { columns, lines: isButton ? [columns] : lines, isCompact, isButton, differs };
   const legend = props.hasLegend ? legendOf(versions) : '';
   const groupAt = (at: number) =>
-    groups[at] && <Group key={at} group={groups[at]} before={groups[at - 1]} layout={layout} />;
+    groups[at] && (
+      <Fragment key={at}>
+        {groups[at].divider && <p className={styles['divider']}>{groups[at].divider}</p>}
+        <Group group={groups[at]} before={groups[at - 1]} layout={layout} />
+      </Fragment>
+    );
   const style: CSSProperties & Record<`--${string}`, number> = { '--details': headings.length };
   const hasValues = groups.some(({ rows }) => rows.some(({ value }) => value !== undefined));
   return (

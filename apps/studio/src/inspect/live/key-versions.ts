@@ -1,28 +1,31 @@
 /** A hot key's newest versions, grouped by their order and put into words. Pure. */
-import { compareVersions, type TrafficKey, type TrafficVersion } from '@stormglass/contract';
+import type { TrafficKey, TrafficVersion } from '@stormglass/contract';
 import { LWW_WRITER } from '@stormglass/core';
+import { keyStateOf, timestampOf } from '../../base/caches-and-store/key-state.ts';
 
 export interface OrderedGroup {
   readonly order: 'concurrent' | 'ordered' | 'timed';
   readonly versions: readonly TrafficVersion[];
 }
 
-const isBefore = (a: TrafficVersion, b: TrafficVersion): boolean =>
-  compareVersions(a.version, b.version) === 'before';
-
-/** Layers of versions, oldest first. No version of a layer comes after another one of it. */
-function layersOf(versions: readonly TrafficVersion[]): readonly (readonly TrafficVersion[])[] {
-  if (versions.length === 0) return [];
-  const newest = versions.filter((version) => !versions.some((other) => isBefore(version, other)));
-  return [...layersOf(versions.filter((version) => !newest.includes(version))), newest];
-}
-
 const isTimestamp = ({ version }: TrafficVersion): boolean =>
   Object.keys(version).every((writer) => writer === LWW_WRITER);
 
 export function groupsOf(versions: readonly TrafficVersion[]): readonly OrderedGroup[] {
-  const layers = layersOf(versions);
-  if (versions.every(isTimestamp)) return [{ order: 'timed', versions: layers.flat() }];
+  if (versions.every(isTimestamp))
+    return [
+      { order: 'timed', versions: versions.toSorted((a, b) => timestampOf(a) - timestampOf(b)) },
+    ];
+  const { groups: concurrent } = keyStateOf(
+    versions.map((listed, at) => ({
+      listed,
+      version: listed.version,
+      name: '',
+      run: `${at}`,
+      operation: 'put' as const,
+    })),
+  );
+  const layers = concurrent.map((group) => group.map(({ listed }) => listed)).toReversed();
   const groups: { order: OrderedGroup['order']; versions: TrafficVersion[] }[] = [];
   for (const layer of layers) {
     const last = groups.at(-1);

@@ -106,6 +106,13 @@ export function AllRuns({ scope }: { readonly scope: AddressQuery | undefined })
           {countText(history.lost, 'run')} could not be written to disk since the server started.
         </Notice>
       )}
+      {'lost-update' in filters && (
+        <p className={page['quiet']}>
+          These runs each overwrote a write that they had not seen. One such run can lose several
+          updates, and a later run can lose its update in turn, so the count of lost updates
+          differs.
+        </p>
+      )}
       {history !== undefined && needsTraces && (
         <p className={page['quiet']}>
           {history.bytesMax === 0

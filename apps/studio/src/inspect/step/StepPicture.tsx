@@ -3,22 +3,15 @@ import type { Moment } from '@stormglass/contract';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { keyAddress } from '../../base/address/addresses.ts';
-import { type Comparison, Lost, type NamedRow } from '../../base/clock-glyph/join-groups.tsx';
 import { isSameVector, joinOf } from '../../base/clock-glyph/vector-order.ts';
-import {
-  CacheCard,
-  ComparisonCard,
-  Figure,
-  StoreTile,
-} from '../../base/caches-and-store/Cards.tsx';
+import { CacheCard, ComparisonCard, StoreTile } from '../../base/caches-and-store/Cards.tsx';
 import { excerptOf } from '../../base/caches-and-store/excerpt.ts';
 import { Floors, Nothing } from '../../base/caches-and-store/Floors.tsx';
 import type { Pipe } from '../../base/caches-and-store/Pipes.tsx';
-import { RunBadge } from '../../base/step-picture/Tags.tsx';
-import { raceCaption, staleCaption } from '../../base/caches-and-store/verdict.ts';
-import type { Contrast, Floors as KeyFloors, Held } from './floors.ts';
 import { markOnTrack } from './views.tsx';
 import { isRuled } from './session/session-at.ts';
+import type { Held, KeyState } from '../../base/caches-and-store/key-state.ts';
+import { tableOf } from '../../base/step-picture/comparison-table.tsx';
 import styles from './Step.module.css';
 
 const CARDS_MAX = 4;
@@ -30,50 +23,21 @@ const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 interface StepPictureProps {
   /** Absent if the run touched no key. */
-  readonly floors: KeyFloors | undefined;
+  readonly floors: KeyState | undefined;
   /** The event of the current step. */
   readonly head: Moment;
   readonly isLow: boolean;
-  /** The name of the run whose update is lost, from the commit that loses it. */
-  readonly lost: string | undefined;
+  readonly followed: string | undefined;
   /** Makes the open rule, from the cards that stand beside it. */
   readonly rule: ((caches: ReactNode) => ReactNode) | undefined;
   readonly children: ReactNode;
 }
 
-function comparisonOf({ kind, rows, join, put }: Contrast, lost: string | undefined): Comparison {
-  const rowOf = (held: Held): NamedRow => {
-    const { name, badge, label, preview = '', version, writer } = held;
-    const other = rows.find((row) => row !== held)?.preview;
-    return {
-      name,
-      version,
-      writer,
-      ...(badge === undefined
-        ? { label: name }
-        : { badge: <RunBadge index={badge} name={name} /> }),
-      value: <Figure value={excerptOf(preview, other)} whole={preview} />,
-      note: (
-        <>
-          {label} {name === lost && <Lost />}
-        </>
-      ),
-    };
-  };
-  const [first, second, ...more] = rows;
-  const captionOf = kind === 'stale' ? staleCaption : raceCaption;
-  return {
-    rows: rows.map(rowOf),
-    caption: first && second && more.length === 0 ? captionOf(first, second) : undefined,
-    reader: join?.reader,
-    put: put && rowOf(put),
-  };
-}
-
-export function StepPicture({ floors, head, isLow, lost, rule, children }: StepPictureProps) {
-  const { key = '', caches = new Map<string, readonly Held[]>(), stored } = floors ?? {};
+export function StepPicture({ floors, head, isLow, followed, rule, children }: StepPictureProps) {
+  const key = followed ?? '';
+  const { caches = new Map<string, readonly Held[]>(), stored } = floors ?? {};
   const isStrips = !rule && (isLow || floors === undefined);
-  const contrast = rule || isStrips ? undefined : floors?.contrast;
+  const contrast = rule || isStrips ? undefined : floors?.comparison;
   const worker = 'worker' in head.record ? head.record.worker : undefined;
   const shownOf = ({ preview = '', version, writer, holder, siblings }: Held) => ({
     value: excerptOf(preview, undefined),
@@ -89,7 +53,7 @@ export function StepPicture({ floors, head, isLow, lost, rule, children }: StepP
   });
   // While the reader's cache holds just these siblings, the table is that cache's card.
   const joinedIn = caches
-    .get(contrast?.join?.worker ?? '')
+    .get(contrast?.read?.worker ?? '')
     ?.find(
       ({ holder, version }) =>
         holder && isSameVector(version, joinOf(contrast?.rows.map((row) => row.version) ?? [])),
@@ -136,7 +100,7 @@ export function StepPicture({ floors, head, isLow, lost, rule, children }: StepP
         worker={name}
         isCurrent={name === worker && !contrast}
         empty="no copy seen"
-        rows={rows.map((row) => ({ label: row.label, mark: row.mark, ...shownOf(row) }))}
+        rows={rows.map((row) => ({ label: row.label ?? '', mark: row.mark, ...shownOf(row) }))}
       />
     );
   });
@@ -162,7 +126,7 @@ export function StepPicture({ floors, head, isLow, lost, rule, children }: StepP
             )}
             <ComparisonCard
               anchor="comparison"
-              comparison={{ ...comparisonOf(contrast, lost), holder: joinedIn }}
+              comparison={{ ...tableOf(contrast, true), holder: joinedIn }}
               heading={
                 <>
                   <b>{joinedIn === undefined ? 'Versions of' : `Cache of ${joinedIn}`}</b>{' '}

@@ -33,7 +33,7 @@ import { StepEvents } from './StepEvents.tsx';
 import { StepPicture } from './StepPicture.tsx';
 import { TraceNotices } from './TraceNotices.tsx';
 import { Transport } from './Transport.tsx';
-import { loserOf, readerSentence, stopSentence } from './two-runs.ts';
+import { readerSentence, stopSentence } from './two-runs.ts';
 import { timesOf, usePlayer } from './use-player.ts';
 import type { Position } from './use-position.ts';
 import { useStable } from './use-stable.ts';
@@ -199,7 +199,7 @@ export function Stepper(props: StepperProps) {
     key === undefined
       ? undefined
       : two
-        ? floorsOfTwo(two.sides, past, two.now, key)
+        ? floorsOfTwo(two.sides, past, two.now, key, two.lost !== undefined)
         : floorsOfRun(timeline, head, key);
   const isAtReader = two?.now.side.letter === 'C';
   const walkedRun = walked?.runs[walked.now.side.letter] ?? run;
@@ -285,7 +285,7 @@ export function Stepper(props: StepperProps) {
       <div className={styles['middle']} data-low={below !== 'tracks' || undefined} data-region>
         <StepPicture
           floors={floors}
-          lost={two?.lost && past.includes(two.lost) ? loserOf(two.lost, two.sides) : undefined}
+          followed={key}
           head={isRuleOpen ? explained : head}
           isLow={below !== 'tracks'}
           rule={isRuleOpen ? rule : undefined}

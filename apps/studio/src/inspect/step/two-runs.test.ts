@@ -54,7 +54,7 @@ function narrate(sides: readonly [Side, Side], key: string): readonly string[] {
     const words = stopSentence(past, other, false).map((part) =>
       typeof part === 'string' ? part : Object.values(part)[0],
     );
-    return `${words.join('')} ${floorsOfTwo(sides, past, stop, key).contrast?.kind ?? ''}`.trim();
+    return `${words.join('')} ${floorsOfTwo(sides, past, stop, key).comparison?.kind ?? ''}`.trim();
   });
 }
 

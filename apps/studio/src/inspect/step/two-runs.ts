@@ -91,7 +91,7 @@ export function lastOf(
 }
 
 /** Whether the read lacks the write. */
-export const hasMissed = (read: Moment | undefined, write: Moment | undefined): boolean =>
+const hasMissed = (read: Moment | undefined, write: Moment | undefined): boolean =>
   read?.version !== undefined &&
   write?.version !== undefined &&
   !coversVersion(read.version, write.version);
@@ -177,16 +177,4 @@ export function readerSentence([a, b]: Sides, past: readonly Stop[]): LetterSent
   return record.kind === 'storage.merged'
     ? [who, ' commits, and replaces the puts of ', ...both, '.']
     : stopSentence(past, b, false);
-}
-
-/** The name of the run whose put a get does not return, although both are committed by this stop. */
-export function loserOf({ moment }: Stop, sides: Sides): string | undefined {
-  const { record } = moment;
-  if (record.kind !== 'storage.merged') return undefined;
-  const returned = record.values?.[0]?.version ?? record.after;
-  const losers = sides.slice(0, 2).filter(({ timeline }) => {
-    const put = timeline.byKey.get(record.key)?.findLast(isOf('cache.write'))?.version ?? {};
-    return !coversVersion(put, returned);
-  });
-  return losers.length === 1 ? losers[0]?.name : undefined;
 }

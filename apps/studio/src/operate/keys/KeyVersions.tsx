@@ -9,8 +9,9 @@ import { type VersionRow, VersionTable } from '../../base/clock-glyph/VersionTab
 import { countText } from '../../base/text/format-amount.ts';
 import { shortValue } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
-import { holdersOf, type KeyRow } from './key-rows.ts';
+import { holdersOf, isBeforeRewrite, REWRITTEN, type KeyRow } from './key-rows.ts';
 import { MomentLink } from './MomentLink.tsx';
+import { Lost } from '../../base/clock-glyph/join-groups.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Keys.module.css';
 
@@ -58,10 +59,9 @@ export function KeyVersions({ name, groups, chosen }: KeyVersionsProps) {
         <>
           {write?.read &&
             `read ${write.read.etag === undefined ? 'none' : shortValue(write.read.preview ?? 'it')}`}{' '}
+          {write?.lost === true && <Lost />}{' '}
           {write?.lostUpdate && write.invocation && (
-            <Link href={whyAddress(write.invocation, name)} className={styles['missed'] ?? ''}>
-              Lost update
-            </Link>
+            <Link href={whyAddress(write.invocation, name)}>missed a write</Link>
           )}
         </>,
         by?.invocation !== undefined && (
@@ -78,11 +78,12 @@ export function KeyVersions({ name, groups, chosen }: KeyVersionsProps) {
       isList
       hasLegend
       headings={['', 'By', 'Got by', 'At']}
-      groups={groups.map((rows) => ({
+      groups={groups.map((rows, at) => ({
+        divider: isBeforeRewrite(groups, at) ? REWRITTEN : undefined,
         rows: rows.map(rowOf),
         ...(rows.length > 1 && {
           kind: 'compared',
-          caption: captionOf(rows.flatMap(({ version }) => (version ? { name: '', version } : []))),
+          caption: captionOf(rows.map(({ version }) => ({ name: '', version }))),
         }),
       }))}
     />

@@ -1,6 +1,6 @@
 import type { KeyHistory, KeyVersion, KeyWrite, VersionVector } from '@stormglass/contract';
 import { expect, test } from 'vitest';
-import { groupsOf, holdersOf, lostUpdatesText } from './key-rows.ts';
+import { groupsOf, holdersOf, isBeforeRewrite, lostUpdatesText } from './key-rows.ts';
 
 const stored = (etag: string, version: VersionVector): KeyVersion => ({
   etag,
@@ -33,7 +33,7 @@ test('a write that lost against a later timestamp has a row, though it was never
   expect(shown(versions, writes)).toEqual(['c', 'b', 'a']);
 });
 
-test('a sibling has one row, and shares a group only with rows that are all concurrent', () => {
+test('a sibling has one row, and shares a group with the siblings that it was last stored with', () => {
   const value = (preview: string, writer: string, version: VersionVector) => ({
     ...{ preview, writer, version, timestamp: 1, bytes: 1 },
   });
@@ -47,12 +47,20 @@ test('a sibling has one row, and shares a group only with rows that are all conc
     { ...stored('b', { A: 1, B: 1 }), siblings: 2, values: [a, b] },
     stored('a', { A: 1 }),
   ];
-  expect(shown(versions)).toEqual(['c', 'b|a']);
+  expect(shown(versions)).toEqual(['c|b', 'a']);
 });
 
-test('versions from before a compaction have no vector, since they would look concurrent', () => {
-  const groups = groupsOf([stored('b', { B: 1 }), stored('a', { A: 1 })], []);
-  expect(groups.flat().map(({ version }) => version)).toEqual([{ B: 1 }, undefined]);
+test('versions from before a restart keep their vectors, and are compared only with each other', () => {
+  const [a, b] = [{ A: 1 }, { B: 1 }].map((version, at) => ({ version, preview: 'ab'[at] }));
+  const versions = [
+    stored('c', { C: 1 }),
+    { ...stored('b', { A: 1, B: 1 }), siblings: 2, values: [b, a] },
+    stored('a', { A: 1 }),
+  ];
+  const groups = groupsOf(versions, []);
+  expect(shown(versions)).toEqual(['c', 'b|a']);
+  expect(groups.flat().map(({ version }) => version)).toEqual([{ C: 1 }, { B: 1 }, { A: 1 }]);
+  expect([0, 1].map((at) => isBeforeRewrite(groups, at))).toEqual([false, true]);
 });
 
 test('many caches with one version share a row, and one that is behind has its own', () => {

@@ -11,11 +11,13 @@ import { writerAfter } from '@stormglass/core';
 import { identityOf } from '../../base/clock-glyph/vector-columns.ts';
 import { isTagged } from '../../base/clock-glyph/version-graph.ts';
 import { countText } from '../../base/text/format-amount.ts';
+import { type KeyAccess, keyStateOf } from '../../base/caches-and-store/key-state.ts';
 
 /** One value of the key. A sibling has one row, however many stored versions keep it. */
 export interface KeyRow {
-  /** Absent from before a restart or a compaction, which rewrite versions. */
-  readonly version: VersionVector | undefined;
+  readonly version: VersionVector;
+  /** The number of times that a restart or a compaction has rewritten the key's versions since. */
+  readonly age: number;
   readonly writer: string | undefined;
   readonly preview: string | undefined;
   readonly at: string;
@@ -25,80 +27,79 @@ export interface KeyRow {
   readonly entry: KeyVersion | undefined;
 }
 
-/**
- * A restart or a compaction rewrites versions, so earlier ones would look concurrent with later ones.
- * Returns whether what was stored at a time can be compared with the newest version.
- */
-function comparableIn(versions: readonly KeyVersion[]): (at: string) => boolean {
-  const rewritten = versions.find(
+/** Oldest first, from versions that are newest first. */
+function rowsOf(versions: readonly KeyVersion[], writes: readonly KeyWrite[]): KeyRow[] {
+  // A version that its successor does not cover was rewritten in between.
+  const rewritten = versions.filter(
     (older, at) => !coversVersion(versions[at - 1]?.version ?? older.version, older.version),
   );
-  return (at) => rewritten === undefined || at > rewritten.at;
+  const ageAt = (time: string) => rewritten.filter(({ at }) => time <= at).length;
+  const unstored = new Map(writes.map((write) => [identityOf(write.version), write]));
+  const stored = versions.toReversed().flatMap((entry, index, all) => {
+    const before = all[index - 1];
+    const had = new Set(
+      (before?.values ?? (before ? [before] : [])).map(({ version }) => identityOf(version)),
+    );
+    const added = entry.values?.filter(({ version }) => !had.has(identityOf(version))) ?? [];
+    return (added.length > 0 ? added.toReversed() : [entry]).map((value): KeyRow => {
+      const { version, preview } = value;
+      const write = unstored.get(identityOf(version));
+      unstored.delete(identityOf(version));
+      const writer =
+        'writer' in value
+          ? value.writer
+          : (writerAfter(version, [before?.version ?? {}]) ?? write?.worker);
+      return {
+        version,
+        writer,
+        preview,
+        at: entry.at,
+        age: ageAt(entry.at),
+        by: value,
+        write,
+        entry,
+      };
+    });
+  });
+  const oldest = versions.at(-1)?.at ?? '';
+  const losers = [...unstored.values()]
+    .filter(({ at, version }) => at >= oldest && isTagged(version))
+    .map((write): KeyRow => {
+      const { version, worker: writer, preview, at } = write;
+      return { version, writer, preview, at, age: ageAt(at), by: write, write, entry: undefined };
+    });
+  return [...stored, ...losers].toSorted((a, b) => a.at.localeCompare(b.at));
 }
 
 /**
- * Newest first, with concurrent rows in one group.
+ * Newest first, with concurrent rows in one group. Timestamps cannot show that, so such rows stand alone.
  * @param versions newest first
  */
 export function groupsOf(
   versions: readonly KeyVersion[],
   writes: readonly KeyWrite[],
 ): readonly (readonly KeyRow[])[] {
-  const isComparable = comparableIn(versions);
-  const unstored = new Map(writes.map((write) => [identityOf(write.version), write]));
-  const groups: KeyRow[][] = [];
-  let before: KeyVersion | undefined;
-  for (const entry of versions.toReversed()) {
-    const identitiesIn = (keyVersion: KeyVersion | undefined) =>
-      new Set(
-        (keyVersion?.values ?? (keyVersion ? [keyVersion] : [])).map(({ version }) =>
-          identityOf(version),
-        ),
-      );
-    const [had, has] = [identitiesIn(before), identitiesIn(entry)];
-    const added = entry.values?.filter(({ version }) => !had.has(identityOf(version))) ?? [];
-    const isShown = isComparable(entry.at);
-    for (const value of added.length > 0 ? added : [entry]) {
-      const write = unstored.get(identityOf(value.version));
-      unstored.delete(identityOf(value.version));
-      const writer =
-        'writer' in value
-          ? value.writer
-          : (writerAfter(value.version, [before?.version ?? {}]) ?? write?.worker);
-      const version = isShown ? value.version : undefined;
-      const row = {
-        version,
-        writer,
-        preview: value.preview,
-        at: entry.at,
-        by: value,
-        write,
-        entry,
-      };
-      const last = groups.at(-1);
-      const isBeside = last?.every((one) => one.version && has.has(identityOf(one.version)));
-      if (last && isBeside === true && added.length > 0) last.unshift(row);
-      else groups.push([row]);
-    }
-    before = entry;
-  }
-  const oldest = versions.at(-1)?.at ?? '';
-  const losers = [...unstored.values()]
-    .filter(({ at, version }) => at >= oldest && isComparable(at) && isTagged(version))
-    .map((write): KeyRow[] => [
-      {
-        ...write,
-        writer: write.worker,
-        preview: write.preview,
-        by: write,
-        write,
-        entry: undefined,
-      },
-    ]);
-  return [...groups, ...losers]
-    .toSorted((a, b) => (a[0]?.at ?? '').localeCompare(b[0]?.at ?? ''))
-    .toReversed();
+  const ages = Map.groupBy(rowsOf(versions, writes), ({ age }) => age);
+  return [...ages.values()].toReversed().flatMap((rows) => {
+    if (rows.every(({ version }) => isTagged(version)))
+      return rows.map((row) => [row]).toReversed();
+    const accesses = rows.map((row, at): KeyAccess & { row: KeyRow } => ({
+      row,
+      version: row.version,
+      name: '',
+      run: `${at}`,
+      operation: 'put',
+    }));
+    return keyStateOf(accesses).groups.map((group) => group.map(({ row }) => row).toReversed());
+  });
 }
+
+export const REWRITTEN =
+  'The server restarted or compacted its store here. Vectors above and below this line cannot be compared.';
+
+/** Whether a restart or a compaction lies between a group and the one before it. */
+export const isBeforeRewrite = (groups: readonly (readonly KeyRow[])[], at: number): boolean =>
+  at > 0 && groups[at]?.[0]?.age !== groups[at - 1]?.[0]?.age;
 
 const isStorage = (place: string): boolean => place.startsWith('s');
 

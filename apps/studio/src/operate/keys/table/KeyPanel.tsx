@@ -20,7 +20,7 @@ import { timeText } from '../../../base/text/time-text.ts';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { ValueText } from '../../../base/ui/ValueText.tsx';
 import { ExpiryBadge } from '../ExpiryBadge.tsx';
-import { groupsOf, holdersOf, type KeyRow } from '../key-rows.ts';
+import { groupsOf, holdersOf, isBeforeRewrite, REWRITTEN, type KeyRow } from '../key-rows.ts';
 import { KeyActions } from '../KeyActions.tsx';
 import { MomentLink } from '../MomentLink.tsx';
 import { useKey } from '../use-key.ts';
@@ -79,9 +79,10 @@ function PastVersions({ history }: { readonly history: KeyHistory }) {
         isList
         headings={['']}
         title={`Versions of ${key}`}
-        groups={groups.map((rows) => ({
+        groups={groups.map((rows, at) => ({
+          divider: isBeforeRewrite(groups, at) ? REWRITTEN : undefined,
           kind: rows.length > 1 ? 'compared' : undefined,
-          caption: captionOf(rows.flatMap(({ version }) => (version ? { name: '', version } : []))),
+          caption: captionOf(rows.map(({ version }) => ({ name: '', version }))),
           rows: rows.map((row) => ({
             version: row.version,
             writer: row.writer,

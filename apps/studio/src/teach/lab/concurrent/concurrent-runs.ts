@@ -1,5 +1,4 @@
 /** Many runs of one DAG that begin together: their experiment, and a summary of its play. Pure. */
-import { coversVersion } from '@stormglass/contract';
 import {
   type Experiment,
   formatMove,
@@ -11,6 +10,8 @@ import {
   type PlayResult,
 } from '@stormglass/contract/lab';
 import { canonicalJson, type ConsistencyLevel } from '@stormglass/core';
+import { keyStateOf } from '../../../base/caches-and-store/key-state.ts';
+import { accessesOfPlay } from '../play/key-accesses.ts';
 
 export interface Crowd {
   readonly count: number;
@@ -101,20 +102,6 @@ function updatesIn(accesses: readonly LabAccess[]): Update[] {
   });
 }
 
-/** The updates of one key from which its value does not descend. */
-function lostOf(updates: readonly Update[], held: LabKey | undefined): ReadonlySet<Update> {
-  const lost = new Set(updates);
-  const sourceOf = ({ value, version }: Pick<LabAccess, 'value' | 'version'>) =>
-    [...lost].findLast(
-      ({ put }) =>
-        canonicalJson(put.value ?? null) === canonicalJson(value ?? null) &&
-        coversVersion(version, put.version),
-    );
-  for (let kept = held && sourceOf(held); kept !== undefined; kept = sourceOf(kept.read))
-    lost.delete(kept);
-  return lost;
-}
-
 function endingText({ status, results, error }: LabRunState, sinks: readonly string[]): string {
   if (status !== 'succeeded') return error?.detail ?? 'has not ended';
   return sinks
@@ -123,10 +110,8 @@ function endingText({ status, results, error }: LabRunState, sinks: readonly str
     .join(', ');
 }
 
-export function summaryOf(
-  { dag: { nodes, edges } }: Experiment,
-  { runs, accesses, keys, records }: PlayResult,
-): CrowdSummary {
+export function summaryOf({ dag: { nodes, edges } }: Experiment, play: PlayResult): CrowdSummary {
+  const { runs, accesses, keys, records } = play;
   const committed = new Map(
     runs.filter(({ status }) => status === 'succeeded').map((run) => [run.name, run]),
   );
@@ -143,10 +128,10 @@ export function summaryOf(
     ).values(),
   ).filter(({ length }) => length > 1);
   const lost = new Set(
-    [...new Set(clashes.map(([read]) => read?.key))].flatMap((key) => {
-      const ofKey = updates.filter(({ read }) => read.key === key);
-      const held = keys.find((candidate) => candidate.key === key);
-      return Array.from(lostOf(ofKey, held), ({ read }) => read.run);
+    [...new Set(clashes.flatMap(([read]) => read?.key ?? []))].flatMap((key) => {
+      const { version = {}, value } = keys.find((candidate) => candidate.key === key) ?? {};
+      const stored = { name: '', holder: 'store', version, preview: JSON.stringify(value) };
+      return Array.from(keyStateOf(accessesOfPlay(play, key), [stored]).lost, ({ run }) => run);
     }),
   );
   const sinks = nodes.map(({ id }) => id).filter((id) => edges.every(({ from }) => from !== id));

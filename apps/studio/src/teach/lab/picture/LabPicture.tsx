@@ -3,33 +3,23 @@ import type { Moment } from '@stormglass/contract';
 import { formatMove } from '@stormglass/contract/lab';
 import { Ellipsis } from 'lucide-react';
 import { Fragment, type ReactNode, useMemo, useState } from 'react';
-import type { Comparison } from '../../../base/clock-glyph/join-groups.tsx';
-import {
-  CacheCard,
-  ComparisonCard,
-  Figure,
-  StoreTile,
-} from '../../../base/caches-and-store/Cards.tsx';
+import { CacheCard, ComparisonCard, StoreTile } from '../../../base/caches-and-store/Cards.tsx';
 import { excerptOf } from '../../../base/caches-and-store/excerpt.ts';
 import { Floors, Nothing } from '../../../base/caches-and-store/Floors.tsx';
 import type { Pipe } from '../../../base/caches-and-store/Pipes.tsx';
-import { RunBadge, StateTag } from '../../../base/step-picture/Tags.tsx';
-import { raceCaption, staleCaption } from '../../../base/caches-and-store/verdict.ts';
+import { StateTag } from '../../../base/step-picture/Tags.tsx';
 import { IconButton } from '../../../base/ui/Button.tsx';
 import { Menu } from '../../../base/ui/Menu.tsx';
 import { type Actor, actorsOf, isWaiting, unfoldedOf } from '../play/actors.ts';
 import type { Controls } from './Go.tsx';
-import {
-  type ComparedRow,
-  floorsOf,
-  type Held,
-  type KeyFloors,
-  type LabComparison,
-} from './lab-floors.ts';
 import { MessageCard, messagesOf, MoreSteps } from './Messages.tsx';
 import { ActorPane, FoldedRuns } from './Runs.tsx';
 import { shownActorsOf } from './shown-actors.ts';
 import { isRuled } from '../../../inspect/step/session/session-at.ts';
+import { levelTraits } from '@stormglass/core';
+import type { Held } from '../../../base/caches-and-store/key-state.ts';
+import { tableOf } from '../../../base/step-picture/comparison-table.tsx';
+import { floorsOf, type KeyFloors } from './lab-floors.ts';
 import styles from './Picture.module.css';
 
 interface LabPictureProps {
@@ -80,36 +70,23 @@ function CacheMenu({
   );
 }
 
-export function tableOf({ kind, rows, reader, put }: LabComparison): Comparison {
-  const rowOf = ({ badge, preview, ...row }: ComparedRow) => ({
-    ...row,
-    ...(badge === undefined
-      ? { label: row.name }
-      : { badge: <RunBadge index={badge} name={row.name} /> }),
-    value: (
-      <Figure
-        value={excerptOf(preview, rows.find((other) => other.preview !== preview)?.preview)}
-        whole={preview}
-      />
-    ),
-  });
-  const [first, second, ...more] = rows;
-  const captionOf = kind === 'stale' ? staleCaption : raceCaption;
-  const caption = first && second && more.length === 0 ? captionOf(first, second) : undefined;
-  return { rows: rows.map(rowOf), caption, reader, put: put && rowOf(put) };
-}
-
 /** The caches of the comparison and of the unfolded calls come first. */
-function shownCaches({ caches, comparison }: KeyFloors, unfolded: readonly Actor[], count: number) {
+function shownCaches(
+  { caches, comparison, race, stale }: KeyFloors,
+  unfolded: readonly Actor[],
+  count: number,
+) {
+  const compared = comparison?.read ? [comparison.read] : (race ?? []);
   const wanted = [
-    ...(comparison?.workers ?? []),
+    ...compared.map(({ worker }) => worker),
+    ...(comparison?.kind === 'stale' ? stale : []),
     ...unfolded.map(({ worker }) => worker),
-    ...caches.map(({ worker }) => worker),
+    ...caches.keys(),
   ];
   const kept = [...new Set(wanted)]
-    .filter((name) => caches.some(({ worker }) => worker === name))
+    .filter((name) => caches.has(name ?? ''))
     .slice(0, comparison ? 2 : count);
-  return caches.filter(({ worker }) => kept.includes(worker));
+  return [...caches].filter(([worker]) => kept.includes(worker));
 }
 
 export function LabPicture(props: LabPictureProps) {
@@ -148,25 +125,31 @@ export function LabPicture(props: LabPictureProps) {
   // The cache that reads is the rule's card, and one other has room beside it.
   const reader = head && isRuled(head.record) ? head.record.worker : undefined;
   const caches = rule
-    ? floors.caches.filter(({ worker }) => worker !== reader).slice(0, 1)
+    ? [...floors.caches].filter(([worker]) => worker !== reader).slice(0, 1)
     : shownCaches(floors, unfolded, isSmall ? 2 : 4);
   const { tiles, comparison } = floors;
   const messages = messagesOf(play, next, followed, isSmall ? 1 : 2);
-  const previews = [...caches.flatMap(({ rows }) => rows), ...tiles.map(({ held }) => held)].map(
-    ({ preview }) => preview,
-  );
-  const shownOf = ({ preview, shown }: Held) => ({
+  const previews = [...caches.flatMap(([, rows]) => rows), ...tiles].map(({ preview }) => preview);
+  const shownOf = ({ preview = '', version, writer, holder, siblings }: Held) => ({
     value: excerptOf(
       preview,
-      previews.find((other) => other !== preview && other[0] === preview[0]),
+      previews.find((other) => other !== preview && other?.[0] === preview[0]),
     ),
     whole: preview,
-    version: shown && { ...shown, ...(form !== 'wide' && { isInline: true, entriesMax: 3 }) },
+    version:
+      Object.keys(version).length === 0
+        ? undefined
+        : {
+            ...{ version, writer, holder, siblings },
+            stacksTime: holder !== undefined && levelTraits[experiment.level].isCausal,
+            stored: holder === undefined || holder === 'store' ? undefined : floors.stored?.version,
+            ...(form !== 'wide' && { isInline: true, entriesMax: 3 }),
+          },
   });
   const last = play.accesses.findLast((access) => access.step === step && access.key === followed);
   const hasReplicas = tiles.length > 1;
   const pipes: Pipe[] = [
-    ...caches.flatMap(({ worker }) =>
+    ...caches.flatMap(([worker]) =>
       hasReplicas ||
       messages.shown.some(({ move }) => move.kind === 'push' && move.worker === worker)
         ? []
@@ -193,14 +176,14 @@ export function LabPicture(props: LabPictureProps) {
   ];
   // Two levels keep their floors at one height.
   const hasMore =
-    form === 'compact' || messages.hidden > 0 || (!rule && caches.length < floors.caches.length);
+    form === 'compact' || messages.hidden > 0 || (!rule && caches.length < floors.caches.size);
   // A small picture has no room for the calls that have ended beside an unfolded one of their run.
   const isSpare = (actor: Actor) =>
     isSmall && !isWaiting(actor) && unfolded.some(({ run }) => run === actor.run);
   const folded = actors.filter((actor) => !unfolded.includes(actor) && !isSpare(actor));
   // The table has the writes, so the cards beside it keep their copies.
   const isCompared = comparison !== undefined && !rule && form === 'wide';
-  const cards = caches.map(({ worker, rows, isStale }, at) => (
+  const cards = caches.map(([worker, rows], at) => (
     <Fragment key={worker}>
       <CacheCard
         worker={worker}
@@ -208,12 +191,13 @@ export function LabPicture(props: LabPictureProps) {
         empty={followed === undefined ? 'no key yet' : 'no copy'}
         rows={rows
           .slice(...(isCompared ? [-1] : [0, form === 'compact' ? 1 : 2]))
-          .map((held) => ({ label: held.label, mark: held.mark, ...shownOf(held) }))}
+          .map((held) => ({ label: held.label ?? '', mark: held.mark, ...shownOf(held) }))}
       >
         <span className={styles['tools']}>
-          {isStale && (form === 'compact' || comparison?.kind !== 'stale') && (
-            <StateTag text="stale" tone="warn" />
-          )}
+          {floors.stale.includes(worker) &&
+            (form === 'compact' || comparison?.kind !== 'stale') && (
+              <StateTag text="stale" tone="warn" />
+            )}
           <CacheMenu
             controls={controls}
             worker={worker}
@@ -243,13 +227,13 @@ export function LabPicture(props: LabPictureProps) {
             {followed === undefined ? (
               <Nothing>No run has touched a key yet.</Nothing>
             ) : (
-              tiles.map(({ replica, note, isSplit, held }) => (
+              tiles.map(({ replica, ...held }) => (
                 <StoreTile
                   key={replica ?? ''}
                   name={replica ?? followed}
                   title={replica && `Replica ${replica}`}
-                  note={note}
-                  tone={isSplit ? 'bad' : undefined}
+                  note={held.label}
+                  tone={!hasReplicas && (held.siblings ?? 0) > 1 ? 'bad' : undefined}
                   {...shownOf(held)}
                 />
               ))

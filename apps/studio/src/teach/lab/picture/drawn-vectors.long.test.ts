@@ -9,7 +9,7 @@ import { checkDrawing } from '../../../base/clock-glyph/testkit/check-drawing.ts
 import { ComparisonCard } from '../../../base/caches-and-store/Cards.tsx';
 import { labExamples } from '../start/examples.ts';
 import { floorsOf } from './lab-floors.ts';
-import { tableOf } from './LabPicture.tsx';
+import { tableOf } from '../../../base/step-picture/comparison-table.tsx';
 
 const STEPS_MAX = 200;
 

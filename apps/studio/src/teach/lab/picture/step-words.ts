@@ -13,6 +13,7 @@ import { moveSentence } from '../play/tray-entries.ts';
 import { breachOf } from '../strip/level-outcomes.ts';
 import { indexOfRun, letterOf, nameOfCall, withLetter } from '../play/actors.ts';
 import { breachSentence, resultOf } from './order-result.ts';
+import { losesUpdate } from '../play/key-accesses.ts';
 
 /** The run on whose track a step lies. Updates and faults belong to none. */
 export const runOfMove = (move: Move): string | undefined =>
@@ -87,6 +88,8 @@ export function stopOf(
       mark: 'lost',
       tone: 'bad',
     };
+  if (isCommit && key !== undefined && losesUpdate(play, key, index + 1))
+    return { text: `${text}: lost update`, title, mark: 'lost', tone: 'bad' };
   const isUpdate = step.move.kind === 'push' || step.move.kind === 'gossip';
   return {
     text,

@@ -116,11 +116,10 @@ test('the picture has the lines of accesses, the stale copy, and the update that
     { sourceLine: 2 },
     { cargo: [{ key: 'balance', preview: '110' }] },
   ]);
-  expect(floorsOf(played, play, 'balance')).toMatchObject({
-    caches: [
-      { isStale: false, rows: [{ preview: '110' }] },
-      { isStale: true, rows: [{ preview: '100' }] },
-    ],
-    comparison: { kind: 'stale', workers: ['w2'] },
-  });
+  const { caches, stale, comparison } = floorsOf(played, play, 'balance');
+  expect([[...caches.values()], stale, comparison?.kind]).toMatchObject([
+    [[{ preview: '110' }], [{ preview: '100' }]],
+    ['w2'],
+    'stale',
+  ]);
 });

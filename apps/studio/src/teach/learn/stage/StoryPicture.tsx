@@ -1,27 +1,25 @@
 /** A story at one level and one event on its fixed stage, with the panel that is open over it. */
 import { levelTraits, LWW_WRITER } from '@stormglass/core';
-import { type Claim, isCounter, type PlayedStory, type StoryEvent } from '@stormglass/lessons';
+import { type Claim, isCounter, type PlayedStory } from '@stormglass/lessons';
 import type { ReactNode } from 'react';
 import { InitialTimes } from '../../../base/clock-glyph/use-columns.ts';
 import { FixedStage } from '../../../base/story-stage/FixedStage.tsx';
-import { lookOf } from '../../../base/story-stage/stage-layout.ts';
-import { ComparisonCard, Figure } from '../../../base/caches-and-store/Cards.tsx';
+import { ComparisonCard } from '../../../base/caches-and-store/Cards.tsx';
 import { Ending } from '../../../base/caches-and-store/Floors.tsx';
 import { OutcomeMark } from '../../../base/step-picture/LevelStrip.tsx';
-import { RunBadge } from '../../../base/step-picture/Tags.tsx';
 import { levelWords } from '../../../base/text/levels.ts';
 import { cutOf } from './cut.ts';
 import { CutPicture } from './CutPicture.tsx';
 import { Replicas, StoryRule } from './late-parts.tsx';
 import { lastReadsOf, narrationOf, outcomeText, showsAnomaly } from './outcome.ts';
-import { peopleIn } from './people.ts';
-import { joinIn, raceIn, type StoryWriteRow } from './race.ts';
+import { storyStateOf } from './race.ts';
 import { eventsOf } from './rows.ts';
 import { storyFrameOf } from './story-frame.ts';
 import type { Scene } from './scene.ts';
 import { useTravel } from './use-travel.ts';
 import { versionsViewOf } from './versions-view.ts';
 import { Versions } from './Versions.tsx';
+import { tableOf } from '../../../base/step-picture/comparison-table.tsx';
 import styles from './Stage.module.css';
 
 interface StoryPictureProps {
@@ -70,19 +68,13 @@ function Outcome({ scene, story, side, anomalies }: StoryPictureProps) {
 function comparisonOf({ scene, story, side }: StoryPictureProps) {
   if (!levelTraits[story.level].isCausal || scene.script.hidesVerdict) return undefined;
   const events = eventsOf(scene.rows.slice(0, scene.event), side);
-  const rowOf = ({ value, ...row }: StoryWriteRow) => {
-    const people = peopleIn(story);
-    const lead = people.includes(row.name)
-      ? { badge: <RunBadge index={lookOf(row.name, people)} name={row.name} /> }
-      : { label: row.name };
-    return { ...row, ...lead, value: <Figure value={value} /> };
-  };
-  const isOfStep = ({ turnIndex }: StoryEvent) => turnIndex >= scene.script.messagesIndex;
-  const join = joinIn(story, events);
-  if (join !== undefined && isOfStep(join.last))
-    return { reader: join.reader, rows: join.rows.map(rowOf), put: join.put && rowOf(join.put) };
-  const race = raceIn(story, events);
-  return race?.verdict && isOfStep(race.write) ? { rows: race.rows.map(rowOf) } : undefined;
+  const ofStep = events.filter(({ turnIndex }) => turnIndex >= scene.script.messagesIndex);
+  for (const key of new Set(ofStep.map((event) => event.key).toReversed())) {
+    const { comparison, accesses, race } = storyStateOf(story, events, key);
+    const last = comparison?.read ? accesses.at(-1) : race?.[1];
+    if (comparison && last && ofStep.includes(last.event)) return tableOf(comparison);
+  }
+  return undefined;
 }
 
 function panelOf(props: StoryPictureProps): ReactNode {

@@ -1,119 +1,89 @@
-/** The two people of a story who write one key side by side, and the verdict on their writes. Pure. */
-import { compareClocks, LWW_WRITER } from '@stormglass/core';
+/** The state of the key that two people of a story write side by side, and the verdict on them. Pure. */
 import { isCounter, type PlayedStory, type StoryEvent } from '@stormglass/lessons';
-import type { Caption, NamedVersion } from '../../../base/clock-glyph/vector-order.ts';
-import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
+import {
+  type KeyAccess,
+  keyStateOf,
+  timestampOf,
+} from '../../../base/caches-and-store/key-state.ts';
 import { raceCaption } from '../../../base/caches-and-store/verdict.ts';
+import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
+import { lookOf } from '../../../base/story-stage/stage-layout.ts';
+import { peopleIn } from './people.ts';
 import { personOf, valueText } from './rows.ts';
+import { writesCommittedBy } from './story-messages.ts';
 
-type RunEvent = Exclude<StoryEvent, { kind: 'stage' }>;
+type StoryAccess = KeyAccess & { readonly event: StoryEvent };
 
-export interface StoryWriteRow extends NamedVersion {
-  readonly writer: string | undefined;
-  readonly value: string;
-}
-
-export interface Race {
-  readonly rows: readonly StoryWriteRow[];
-  /** The later of the two writes. */
-  readonly write: StoryEvent;
-  /** Absent if one write has seen the other, or if they merge. */
-  readonly verdict: Caption | undefined;
-  /** The write that the other one has replaced without having seen it. */
-  readonly lost: StoryEvent | undefined;
-}
-
-const writeOf = (story: PlayedStory, write: StoryEvent, id = write.versions[0]): StoryWriteRow => ({
-  name: write.kind === 'stage' ? 'a client' : personOf(story, write.run),
-  version: story.versions[id ?? -1]?.vector ?? {},
-  writer: write.machine,
-  value: valueText(story.versions[id ?? -1]?.value ?? write.value),
-});
-
-const readBefore = (events: readonly RunEvent[], write: RunEvent): RunEvent | undefined =>
-  events
-    .slice(0, events.indexOf(write))
-    .findLast(
-      ({ kind, run, attempt, key }) =>
-        kind === 'read' && run === write.run && attempt === write.attempt && key === write.key,
-    );
-
-function verdictOn(
+/** The runs of one person count as one, since a story is about people. */
+export function storyStateOf(
   story: PlayedStory,
-  events: readonly RunEvent[],
-  first: RunEvent,
-  second: RunEvent,
-): Caption | undefined {
-  if ([first, second].some(({ value }) => value?.startsWith('+') || value?.startsWith('-')))
-    return undefined;
-  const [a, b] = [writeOf(story, first), writeOf(story, second)];
-  if (!isTagged(b.version)) {
-    const order = compareClocks(
-      new Map(Object.entries(a.version)),
-      new Map(Object.entries(b.version)),
-    );
-    return order === 'concurrent' ? raceCaption(a, b) : undefined;
-  }
-  const [earlier, later] = [readBefore(events, first), readBefore(events, second)];
-  if (later?.versions.includes(first.versions[0] ?? -1)) return undefined;
-  if (earlier === undefined || later === undefined || earlier.value !== later.value)
-    return raceCaption(a, b);
-  const [loser, winner] =
-    (a.version[LWW_WRITER] ?? 0) > (b.version[LWW_WRITER] ?? 0) ? [b, a] : [a, b];
-  return {
-    tone: 'bad',
-    title: 'Lost update',
-    text: `Both read ${valueText(later.value)}. ${winner.name}’s ${winner.value} replaced ${loser.name}’s.`,
-  };
+  past: readonly StoryEvent[],
+  key: string | undefined,
+) {
+  const events = past.filter((event) => event.kind !== 'stage');
+  const commits = events.map((event) => writesCommittedBy(story, event));
+  const accesses = events.flatMap((event): StoryAccess | [] => {
+    const { run, attempt, machine: worker } = event;
+    const commit = commits.findIndex((writes) => writes.includes(event));
+    const isDiscarded =
+      commit === -1 && events.some((one) => one.run === run && one.attempt > attempt);
+    if (event.key !== key || isDiscarded) return [];
+    const name = personOf(story, run);
+    const common = { event, run: name, name, worker, badge: lookOf(name, peopleIn(story)) };
+    const values = event.versions
+      .toSorted((a, b) => a - b)
+      .flatMap((id) => story.versions[id] ?? []);
+    if (event.kind === 'write')
+      return {
+        ...common,
+        operation: event.operation,
+        version: values[0]?.vector ?? {},
+        writer: worker,
+        preview: valueText(event.value),
+        committedAt: commit === -1 ? undefined : commit,
+      };
+    if (event.kind !== 'read') return [];
+    const siblings = values
+      .map(({ value, vector }) => ({
+        name: 'a client',
+        version: vector,
+        preview: valueText(value),
+      }))
+      .toReversed();
+    return {
+      ...common,
+      operation: event.operation,
+      version: event.facts.version ?? {},
+      preview: siblings[0]?.preview,
+      values: isCounter(story, key ?? '') ? [] : siblings,
+    };
+  });
+  return { ...keyStateOf(accesses), accesses };
 }
 
-/** @param past the events that have happened */
-export function raceIn(story: PlayedStory, past: readonly StoryEvent[]): Race | undefined {
-  const events = past.filter((one) => one.kind !== 'stage');
-  const writes = events.filter(
-    ({ kind, run, attempt }) =>
-      kind === 'write' && events.every((event) => event.run !== run || event.attempt <= attempt),
+/** The last race of the events that have happened, on whichever key. */
+export function raceIn(story: PlayedStory, past: readonly StoryEvent[]) {
+  const written = past.flatMap(({ kind, key }) => (kind === 'write' ? [key] : [])).toReversed();
+  const { race, accesses } =
+    [...new Set(written)]
+      .map((key) => storyStateOf(story, past, key))
+      .find((state) => state.race) ?? {};
+  if (race === undefined || accesses === undefined) return undefined;
+  const [loser, winner] = race.toSorted((a, b) => timestampOf(a) - timestampOf(b));
+  const [first, second] = race.map((write) =>
+    accesses
+      .slice(0, accesses.indexOf(write))
+      .findLast(({ run, values }) => run === write.run && values !== undefined),
   );
-  const rivalOf = (write: RunEvent) =>
-    writes
-      .slice(0, writes.indexOf(write))
-      .findLast(
-        ({ key, run }) => key === write.key && personOf(story, run) !== personOf(story, write.run),
-      );
-  const second = writes.findLast(rivalOf);
-  const first = second && rivalOf(second);
-  if (first === undefined || second === undefined) return undefined;
-  const [a, b] = [writeOf(story, first), writeOf(story, second)];
-  const verdict = verdictOn(story, events, first, second);
-  const lead = (a.version[LWW_WRITER] ?? 0) - (b.version[LWW_WRITER] ?? 0);
-  const hasLoser = verdict !== undefined && isTagged(b.version) && lead !== 0;
-  return {
-    rows: [a, b],
-    write: second,
-    verdict,
-    lost: hasLoser ? (lead > 0 ? second : first) : undefined,
-  };
-}
-
-/** The last read that got siblings, and its run's put after it, until somebody else writes that key. */
-export function joinIn(story: PlayedStory, past: readonly StoryEvent[]) {
-  const read = past.findLast((event) => event.kind === 'read' && event.versions.length > 1);
-  if (read?.kind !== 'read' || isCounter(story, read.key ?? '')) return undefined;
-  const later = past
-    .slice(past.indexOf(read))
-    .filter(({ kind, key }) => kind === 'write' && key === read.key);
-  if (later.some((write) => write.kind === 'stage' || write.run !== read.run)) return undefined;
-  const rows = read.versions
-    .toSorted((a, b) => a - b)
-    .flatMap((id) => {
-      const write = story.events[story.versions[id]?.eventIndex ?? -1];
-      return write ? writeOf(story, write, id) : [];
-    });
-  const put = later.at(-1);
-  return {
-    rows,
-    reader: personOf(story, read.run),
-    last: put ?? read,
-    put: put && writeOf(story, put),
-  };
+  const isReplaced =
+    loser && winner && isTagged(loser.version) && timestampOf(loser) < timestampOf(winner);
+  const verdict =
+    loser && winner && isTagged(loser.version) && first && first.preview === second?.preview
+      ? ({
+          tone: 'bad',
+          title: 'Lost update',
+          text: `Both read ${valueText(first.event.value)}. ${winner.name}’s ${winner.preview} replaced ${loser.name}’s.`,
+        } as const)
+      : raceCaption(...race);
+  return { verdict, replaced: isReplaced ? loser.event : undefined };
 }

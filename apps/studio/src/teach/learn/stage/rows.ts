@@ -69,7 +69,7 @@ function resultOf(event: StoryEvent): Pick<Cell, 'value' | 'mark' | 'outcome'> {
     case 'read':
       return { value, mark: markOfRead(event), outcome: outcomeWord(event) };
     case 'write':
-      return { value, mark: value.startsWith('+') ? 'merge' : 'write' };
+      return { value, mark: event.operation === 'merge' ? 'merge' : 'write' };
     case 'conflict':
       return { value: 'does not fit', mark: 'refused' };
     case 'refused':

@@ -180,10 +180,10 @@ export function storyFrameOf(scene: Scene, story: PlayedStory, side: number): St
     .filter(({ turnIndex }) => turnIndex >= script.messagesIndex)
     .flatMap((event) => messagesOf(story, event))
     .map((message): StageMessage =>
-      message.write && message.write === race?.lost ? { ...message, mark: 'lost' } : message,
+      message.write && message.write === race?.replaced ? { ...message, mark: 'lost' } : message,
     );
   return {
-    cards: cardsOf(scene, story, side, race?.lost),
+    cards: cardsOf(scene, story, side, race?.replaced),
     caches,
     deadWorkers: events.flatMap((event) => (hasVerb(event, 'crash') ? (event.machine ?? []) : [])),
     tiles,

@@ -37,7 +37,7 @@ export function copiesAfter(story: PlayedStory, index: number): readonly StoryCo
 }
 
 /** The scheduler commits a run's writes together: at a flush, or after its last line. */
-function writesCommittedBy({ events, facts }: PlayedStory, event: StoryEvent): StoryEvent[] {
+export function writesCommittedBy({ events, facts }: PlayedStory, event: StoryEvent): StoryEvent[] {
   if (event.kind === 'stage') return [];
   const own = events.filter((other) => other.kind !== 'stage' && other.run === event.run);
   const hasSucceeded = facts.runs.some(({ name, failure }) => name === event.run && !failure);
@@ -86,7 +86,7 @@ export function messagesOf(story: PlayedStory, event: StoryEvent): StoryMessage[
       worker: event.machine ?? '',
       key: write.key ?? '',
       value: valueText(write.value),
-      mark: write.value?.startsWith('+') ? 'merge' : 'write',
+      mark: write.kind === 'write' && write.operation === 'merge' ? 'merge' : 'write',
       to: 'store',
       card: cardOf(story, event),
       write,
