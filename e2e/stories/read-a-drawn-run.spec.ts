@@ -52,7 +52,8 @@ test('an order with a long id and a statusCode is charged, and its page shows th
 
   await test.step('the run’s page shows the request as the bank got it', async () => {
     await runs.runs.last().click();
-    await expect(headline(page)).toContainText(`id ${ID} sent POST /charge and put order:${ID}`);
+    await expect(page.getByTestId('run-label')).toHaveText(`id ${ID}`);
+    await expect(headline(page)).toContainText(`Done. Sent POST /charge and wrote order:${ID}.`);
     const request = page.getByRole('group', { name: 'The request' });
     await expect(request).toContainText('"amount": 40, ← total, of request');
     await expect(request).toContainText(`"id": "${ID}"`);
@@ -77,7 +78,7 @@ test('an order with a long id and a statusCode is charged, and its page shows th
     await runs.open('All runs');
     await runs.runs.first().click();
     await expect(headline(page)).toHaveText(
-      /^id 18 failed at If .*: The field total is true, which cannot be compared with .+$/u,
+      /^If .* failed: The field total is true, which cannot be compared with .+$/u,
     );
     await expect(page.getByTestId('block-problem')).toContainText('at Condition');
     await expect(part(page, 'Next step').getByRole('link').first()).toHaveText(

@@ -138,7 +138,7 @@ test("a function that throws: the node, the words, the user's own line", async (
       edges: ids.slice(1).map((to, at) => ({ from: `step${at}`, to })),
     });
     await switchToRun(page, many, (await api.invokeDag(many)).invocation);
-    await expect(headline(page)).toHaveText(/^Returned 0, but step25 took \d/u);
+    await expect(headline(page)).toHaveText('Done. Returned 0');
     const row = part(page, 'Time').getByRole('row', { name: /step25/u });
     await row.scrollIntoViewIfNeeded();
     const title = await part(page, 'Time').getByRole('heading').innerText();

@@ -1,12 +1,6 @@
 /** The headline of the run on the canvas. A failure, a conflict or a lost update takes it. */
 import { isCurrent } from '@stormglass/client';
-import {
-  blockCallTest,
-  CLAIMING_BLOCKS,
-  type InvocationStatus,
-  type Problem,
-} from '@stormglass/contract';
-import { topNodeOf } from '@stormglass/core';
+import type { InvocationStatus, Problem } from '@stormglass/contract';
 import { Copy, X } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
@@ -34,31 +28,24 @@ import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { ownRun } from '../../base/run/form/own-run.ts';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
 import { Mark } from '../../base/ui/Mark.tsx';
-import { refusalOf } from '../../base/run/marks/refusal.ts';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { flowSummaryOf } from '../../base/text/flow-texts.ts';
 import { countText, durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
-import { namesText } from '../../base/text/phrases.ts';
-import { runFailureOf } from '../../base/text/run-failure.ts';
-import { runHeadlineOf } from '../../base/text/run-headline.ts';
-import { anomaliesOf, behindText, shortId } from '../../base/text/run-texts.ts';
+import { behindText, shortId } from '../../base/text/run-texts.ts';
 import { updateOf } from '../../base/text/update-text.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands, offeredCommands } from '../../base/ui/commands.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
 import { useOutdatedRun } from './use-outdated-run.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
-import { partsText } from '../../base/blocks/parts.ts';
-import { sentenceOf, sentenceOfCard } from '../../base/blocks/sentence.ts';
 import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { useMergedRuns } from '../../base/dag-picture/merged-runs-store.ts';
 import { MergedHeadline } from './MergedHeadline.tsx';
-import { boxesOf, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
-import { useShortfall } from '../../base/run/marks/use-shortfall.ts';
-import { failedBlockOf } from '../../base/blocks/kinds/each/failed-block.ts';
+import { useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
+import { type RunVerdict, runVerdictOf, verdictText } from '../../base/run/run-verdict.ts';
 import styles from './RunHeadline.module.css';
 
 const RetryDraftDialog = lazyComponent(
@@ -83,19 +70,11 @@ function useTriedWait(run: RunState) {
   );
 }
 
-/** The sentence of the block at which the run has failed. */
-function useFailedSentence({ summary, outcome, nodes: calls }: RunState) {
+function useVerdict(run: RunState): RunVerdict | undefined {
   const { nodes, edges } = useDocument();
-  const functions = useBlockSources();
-  const failure = runFailureOf(summary, outcome, calls);
-  const box = boxesOf({ nodes, edges }).find((card) =>
-    card.nodes.includes(topNodeOf(failure?.node ?? '')),
-  );
-  const inner = box?.row.find(({ id }) => id === failedBlockOf(failure?.thrown?.name)?.node);
-  if (box !== undefined && (inner !== undefined || failure?.node === box.entry))
-    return failure?.thrown && sentenceOfCard(inner ?? box, { nodes, edges, functions });
-  const node = nodes.find(({ id }) => id === failure?.node);
-  return node && failure?.thrown && sentenceOf(node, { nodes, edges, functions });
+  const [functions, marks] = [useBlockSources(), useRunMarks(run.outcome)];
+  const status = shownStatus(run);
+  return status && runVerdictOf({ ...run, status, marks, program: { nodes, edges, functions } });
 }
 
 /** A longer sentence gets smaller print, and two lines. */
@@ -188,17 +167,21 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
   );
 }
 
-function Sentence({ run }: { readonly run: RunState }) {
+function Sentence({
+  run,
+  verdict,
+}: {
+  readonly run: RunState;
+  readonly verdict: RunVerdict | undefined;
+}) {
   const hasConflict = useRunConflicts(
     ({ conflicts }) => leadingConflictOf(conflicts) !== undefined,
   );
-  const [anomaly] = anomaliesOf({ marks: useRunMarks(run.outcome) });
-  const graph = useDocument();
-  const block = useFailedSentence(run);
   const wait = useTriedWait(run);
-  const [drawn, shortfall] = [useDrawnTextOf(graph, run.records), useShortfall()];
+  const drawn = useDrawnTextOf(useDocument(), run.records);
   const status = shownStatus(run);
-  if (status === undefined) return run.problem === undefined && <strong>Opening the run…</strong>;
+  if (status === undefined || verdict === undefined)
+    return run.problem === undefined && <strong>Opening the run…</strong>;
   if (wait !== undefined)
     return (
       <span className={styles['sentence']}>
@@ -206,58 +189,34 @@ function Sentence({ run }: { readonly run: RunState }) {
         <strong>A real run would wait at {wait.id}.</strong>
       </span>
     );
-  if (status === 'succeeded' && hasConflict)
+  if (verdict.kind === 'done' && hasConflict)
     return (
       <div className={styles['finding']}>
         <ConflictCaption />
       </div>
     );
-  if (anomaly !== undefined) {
-    const text = `Done, but marked: ${anomaly.name} on ${namesText(anomaly.keys)}.`;
-    return (
-      <span className={styles['sentence']} data-marked data-long={text.length > SHORT_LENGTH_MAX}>
-        <Mark kind="lost" size={16} />
-        <strong title={text}>{text}</strong>
-      </span>
-    );
-  }
-  const reads = [...run.nodes.values()].flatMap((node) => node.reads);
-  const failure = runFailureOf(run.summary, run.outcome, run.nodes);
-  const refusal = status === 'succeeded' ? refusalOf(graph, run.nodes)?.text : undefined;
-  // A new attempt gets the recorded responses of the one before, and sends those requests no second time.
-  const requests = run.records
-    .filter((record) => record.kind === 'fetch.finished')
-    .filter((record) => record.status !== undefined && !record.replayed);
-  // The keys of *Only new items* are the box's bookkeeping.
-  const isClaim = blockCallTest(run.records, CLAIMING_BLOCKS);
-  const isOwn = ({ node }: { readonly node?: string | undefined }) => !isClaim(node);
+  const isPlain =
+    verdict.kind === 'done' &&
+    verdict.shortfall === undefined &&
+    verdict.operations.requests.length === 0;
+  const shown = isPlain ? shownUpdateOf(run) : undefined;
+  // The one key may be the bookkeeping of a box, which the verdict leaves out.
   const update =
-    (refusal ?? shortfall) === undefined && requests.length === 0 && reads.every(isOwn)
-      ? shownUpdateOf(run)
-      : undefined;
-  const isDryRun = run.outcome?.isDryRun === true;
-  const written = [...run.nodes.values()].flatMap(({ writes, uncommitted }) =>
-    writes.filter((write) => uncommitted?.has(write) !== true).filter(isOwn),
-  );
+    isPlain && verdict.operations.written.some(({ key }) => key === shown?.key) ? shown : undefined;
   const text = update?.change
     ? `Done: ${update.key} ${update.change}.`
-    : drawn(
-        runHeadlineOf({
-          status,
-          refusal,
-          failure,
-          block: block && partsText(block.brief),
-          waitsAt: run.summary?.waitsAt ?? [],
-          requests,
-          written: written.toSorted((a, b) => a.seq - b.seq),
-          read: reads.filter(isOwn).map(({ key }) => key),
-          isDryRun,
-          shortfall,
-        }),
-      );
+    : drawn(verdictText(verdict));
   return (
-    <span className={styles['sentence']} data-long={text.length > SHORT_LENGTH_MAX}>
-      <StateMark status={refusal === undefined ? status : 'cancelled'} size={16} />
+    <span
+      className={styles['sentence']}
+      data-marked={verdict.kind === 'anomaly' || undefined}
+      data-long={text.length > SHORT_LENGTH_MAX}
+    >
+      {verdict.kind === 'anomaly' ? (
+        <Mark kind="lost" size={16} />
+      ) : (
+        <StateMark status={verdict.kind === 'refused' ? 'cancelled' : status} size={16} />
+      )}
       <strong title={text}>
         {update?.change ? (
           <>
@@ -320,10 +279,9 @@ function Links({ run }: { readonly run: ListedRun }) {
 export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undefined }) {
   const run = useRun((state) => state);
   const isLive = useStore(useBackend().connection, isCurrent);
-  const graph = useDocument();
   const outdated = useOutdatedRun();
   const wait = useTriedWait(run);
-  const block = useFailedSentence(run);
+  const verdict = useVerdict(run);
   const merged = useMergedRuns();
   const { dag, invocation } = run;
   if (otherRun !== undefined) {
@@ -340,11 +298,11 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   }
   if (invocation === undefined) return null;
   const status = shownStatus(run);
-  const failed = runFailureOf(run.summary, run.outcome, run.nodes);
+  const failed = verdict && 'failure' in verdict ? verdict.failure : undefined;
+  const block = verdict?.kind === 'failed' ? verdict.block : undefined;
   const isHeld = failed?.type === 'request-held';
   const culprit = failed?.function === undefined || wait !== undefined ? undefined : failed.node;
-  const box = boxesOf(graph).find(({ nodes }) => nodes.includes(topNodeOf(culprit ?? '')));
-  const card = (block && box?.id) ?? culprit;
+  const card = (culprit && block?.card) ?? culprit;
   const behind = outdated === undefined ? 0 : versionsBehind(outdated);
   return (
     <div
@@ -359,7 +317,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
       <div className={styles['words']}>
         {merged === undefined ? (
           <>
-            <Sentence run={run} /> <Notes run={run} isLive={isLive} />
+            <Sentence run={run} verdict={verdict} /> <Notes run={run} isLive={isLive} />
           </>
         ) : (
           <MergedHeadline merged={merged} />

@@ -23,6 +23,8 @@ export interface FittedVectorProps extends Omit<VectorProps, 'table' | 'lookOf'>
    * nearest element that has `data-vector-room`.
    */
   readonly entriesMax?: number | undefined;
+  /** The text of the button. By default it counts the entries. */
+  readonly opener?: string | undefined;
 }
 
 function WholeVersion({ version, writer, holder, stored, shares }: FittedVectorProps) {
@@ -41,7 +43,7 @@ function WholeVersion({ version, writer, holder, stored, shares }: FittedVectorP
 }
 
 export function FittedVector(props: FittedVectorProps) {
-  const { stored, shares, entriesMax, ...vector } = props;
+  const { stored, shares, entriesMax, opener, ...vector } = props;
   const { version, holder } = vector;
   const [room, ref] = useRoom();
   const entries = useColumns([version], vector.stacksTime);
@@ -61,7 +63,7 @@ export function FittedVector(props: FittedVectorProps) {
         <>
           {shares && <Total shares={shares} />}
           <VectorDialog
-            text={`${columns.length} ${columns.length === 1 ? singular : plural}`}
+            text={opener ?? `${columns.length} ${columns.length === 1 ? singular : plural}`}
             title={holder === undefined ? 'The whole version' : `The version in ${place}`}
           >
             <WholeVersion {...props} />

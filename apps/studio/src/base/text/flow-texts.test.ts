@@ -2,7 +2,7 @@ import { type EventRecord, RunCursor } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { argumentRowsOf } from '../../inspect/inspector/argument-source.ts';
 import { flowSummaryOf, listedCalls, stackOf } from './flow-texts.ts';
-import { runHeadlineOf } from './run-headline.ts';
+import { operationsText } from './run-operations.ts';
 
 const nodesOf = (...events: readonly (readonly [string, object])[]) =>
   new RunCursor().seek(
@@ -53,35 +53,18 @@ test('a joined port names the edge that was taken', () => {
   ]);
 });
 
-test('a run’s headline names requests, then writes, then reads, unless it waits or has failed', () => {
-  const run = {
-    status: 'succeeded',
-    failure: undefined,
-    waitsAt: [],
-    requests: [],
-    written: [],
-    read: [],
-    isDryRun: false,
-  } as const;
-  const failure = { type: 'timeout', detail: 'It ran for 10 s.', node: 'pay' };
+test('a run’s headline names requests, then writes, then reads', () => {
+  const run = { requests: [], written: [], read: [], isDryRun: false } as const;
   const post = { method: 'POST', url: 'https://pay.example/charge' };
   const all = { ...run, requests: [post], written: [put('order:7')], read: ['a', 'b', 'a'] };
-  expect(runHeadlineOf(all)).toBe('Done. Sent POST /charge, wrote order:7 and read 2 keys.');
-  expect(runHeadlineOf({ ...run, requests: [post, post, post] })).toBe(
-    'Done. Sent 3 POST requests.',
-  );
-  expect(runHeadlineOf({ ...run, written: [put('a')], isDryRun: true })).toBe(
-    'Done. Would write a.',
-  );
+  expect(operationsText(all)).toBe('Sent POST /charge, wrote order:7 and read 2 keys.');
+  expect(operationsText({ ...run, requests: [post, post, post] })).toBe('Sent 3 POST requests.');
+  expect(operationsText({ ...run, written: [put('a')], isDryRun: true })).toBe('Would write a.');
   const removal = { key: 'a', operation: 'delete' } as const;
-  expect(runHeadlineOf({ ...run, written: [put('a'), put('b'), removal] })).toBe(
-    'Done. Wrote b and deleted a.',
+  expect(operationsText({ ...run, written: [put('a'), put('b'), removal] })).toBe(
+    'Wrote b and deleted a.',
   );
-  expect(runHeadlineOf({ ...run, written: [removal, put('a')] })).toBe('Done. Wrote a.');
-  expect(runHeadlineOf({ ...run, written: [removal], isDryRun: true })).toBe(
-    'Done. Would delete a.',
-  );
-  expect(runHeadlineOf(run)).toBe('Done.');
-  expect(runHeadlineOf({ ...run, status: 'suspended', waitsAt: ['ask'] })).toBe('Waiting at ask.');
-  expect(runHeadlineOf({ ...run, status: 'failed', failure })).toBe('pay failed: It ran for 10 s.');
+  expect(operationsText({ ...run, written: [removal, put('a')] })).toBe('Wrote a.');
+  expect(operationsText({ ...run, written: [removal], isDryRun: true })).toBe('Would delete a.');
+  expect(operationsText(run)).toBe('');
 });

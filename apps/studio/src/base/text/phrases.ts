@@ -11,7 +11,7 @@ export function skipReason(
   { because, parameter, from: origin }: RecordOf<'function.skipped'>,
   arrived: readonly TriggerRecord[] = [],
 ): string {
-  if (because === 'missing-parameter') return `no edge brought its ${parameter}`;
+  if (because === 'missing-parameter') return `its input “${parameter}” got no value`;
   if (because === 'required-edge-not-taken')
     return `the required edge from ${origin} was not taken`;
   if (because === 'not-rerun') return 'this run leaves it out';

@@ -43,7 +43,7 @@ import { Mismatch } from './Mismatch.tsx';
 import { Requests } from './RunCards.tsx';
 import { SupersededRun } from './SupersededRun.tsx';
 import type { RunPage } from './use-run-page.ts';
-import { useFailedBlock } from './use-failed-block.ts';
+import { useVerdict } from './use-verdict.ts';
 import { runTitleOf } from '../../base/text/run-label.ts';
 import { Drawn } from '../../base/blocks/drawn-names.ts';
 import { EditBlockLink } from './EditBlockLink.tsx';
@@ -60,7 +60,7 @@ function MainLink({ href, children }: { readonly href: string; readonly children
 
 function Retry({ page }: { readonly page: RunPage }) {
   const { record, effects } = page;
-  const block = useFailedBlock(page);
+  const { block } = useVerdict(page);
   const hasBadInput = block?.hasBadInput === true && versionsBehind(page) === 0;
   const backend = useBackend();
   const [question, setQuestion] = useState<{

@@ -2,13 +2,12 @@
 import type { InvocationEffects, RequestEffect, WriteEffect } from '@stormglass/contract';
 import { topNodeOf } from '@stormglass/core';
 import { ArrowUpRight, Braces, Hand, Lock, type LucideIcon, RotateCw, X } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { isOpen, runStoreOf, useRun } from '../../base/backend/run-store.ts';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
-import { InlineVector } from '../../base/run/marks/AccessVersions.tsx';
 import { KeyLink } from '../../base/run/marks/KeyLink.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelledNote } from '../../base/run/result/CancelledNote.tsx';
@@ -21,19 +20,19 @@ import {
   sentText,
 } from '../../base/text/effect-texts.ts';
 import { runFailureOf } from '../../base/text/run-failure.ts';
-import { RUN_WORDS } from '../../base/text/run-headline.ts';
+import { RUN_WORDS } from '../../base/text/run-operations.ts';
 import { shortValue } from '../../base/text/short-value.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { nodesText } from '../../base/text/wait-texts.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Mismatch } from './Mismatch.tsx';
-import { endedWaitText } from './run-story.ts';
+import { changedFieldsOf, endedWaitText } from './run-story.ts';
 import type { RunPage } from './use-run-page.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { BlockFailure } from '../../base/run/result/BlockFailure.tsx';
 import { Drawn } from '../../base/blocks/drawn-names.ts';
-import { useFailedBlock } from './use-failed-block.ts';
-import { tellsResult, useClauses } from './use-clauses.ts';
+import { useVerdict } from './use-verdict.ts';
+import { FittedVector } from '../../base/clock-glyph/FittedVector.tsx';
 import styles from './Run.module.css';
 
 const ROWS_AT_FIRST = 5;
@@ -99,6 +98,7 @@ const valueText = (preview: string | null | undefined): string =>
 function writeRow(write: WriteEffect, at: number, isDropped: boolean) {
   const { before, after, added, isSuperseded = false } = write;
   const next = added === undefined ? valueText(after) : `${added < 0 ? '' : '+'}${added}`;
+  const fields = changedFieldsOf(before, after);
   const whole = `${before === undefined ? 'unknown' : (before ?? 'none')} → ${after ?? next}`;
   return (
     <li key={at} className={styles['write']}>
@@ -106,13 +106,26 @@ function writeRow(write: WriteEffect, at: number, isDropped: boolean) {
         <KeyLink access={write} />
       </code>
       <span title={whole}>
-        {before !== undefined && `${valueText(before)} → `}
-        {isDropped ? `${next}, not applied` : <strong>{next}</strong>}
+        {fields === undefined ? (
+          <>
+            {before !== undefined && `${valueText(before)} → `}
+            {isDropped ? next : <strong>{next}</strong>}
+          </>
+        ) : (
+          fields.map(({ name, was, is }, index) => (
+            <Fragment key={name}>
+              {index > 0 && ', '}
+              {name} {was !== undefined && `${was} → `}
+              {isDropped ? is : <strong>{is}</strong>}
+            </Fragment>
+          ))
+        )}
+        {isDropped && ', not applied'}
         {isSuperseded && ', but a newer write came first'}
       </span>
       {!isDropped && (
         <small>
-          <InlineVector version={write.version} />
+          <FittedVector version={write.version} entriesMax={0} opener="Version" />
         </small>
       )}
     </li>
@@ -305,21 +318,19 @@ export function RunCards({ page }: { readonly page: RunPage }) {
   const { record, effects, effectsProblem } = page;
   const nodes = useRun((run) => run.nodes);
   const failure = runFailureOf(undefined, record, nodes);
-  const block = useFailedBlock(page);
-  const clauses = useClauses(page);
+  const { block, tellsResult } = useVerdict(page);
   return (
     <>
       {effectsProblem !== undefined && <RetryNotice problem={effectsProblem} />}
       {record.status === 'cancelled' && <CancelledNote invocation={record.invocation} />}
       <div className={styles['cards']} data-region>
-        {record.status === 'succeeded' &&
-          (!isShortResult(record) || !tellsResult(page, clauses)) && (
-            <div className={styles['card']}>
-              <Part icon={Braces} title="Result">
-                <ResultPanel run={record} />
-              </Part>
-            </div>
-          )}
+        {record.status === 'succeeded' && (!isShortResult(record) || !tellsResult) && (
+          <div className={styles['card']}>
+            <Part icon={Braces} title="Result">
+              <ResultPanel run={record} />
+            </Part>
+          </div>
+        )}
         {effects !== undefined && (
           <>
             <Writes page={page} effects={effects} />
@@ -329,8 +340,8 @@ export function RunCards({ page }: { readonly page: RunPage }) {
         )}
         {failure !== undefined && (
           <div className={styles['card']}>
-            {block?.run ? (
-              <BlockFailure sentence={block.sentence} run={block.run} />
+            {block?.call ? (
+              <BlockFailure sentence={block.sentence} run={block.call} />
             ) : (
               <FailureReport failure={failure} />
             )}

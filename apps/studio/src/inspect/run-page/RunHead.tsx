@@ -2,7 +2,6 @@
 import { isCurrent } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
 import { topNodeOf, withAllBehind } from '@stormglass/core';
-import stripAnsi from 'strip-ansi';
 import { Link } from 'wouter';
 import { useStore } from 'zustand';
 import { subjectOf, triggersAddress, workbenchAddress } from '../../base/address/addresses.ts';
@@ -13,15 +12,15 @@ import { isOpen, useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { Mark } from '../../base/ui/Mark.tsx';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
-import { refusalOf, skippedBehind } from '../../base/run/marks/refusal.ts';
+import { skippedBehind } from '../../base/run/marks/refusal.ts';
 import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { isShortResult } from '../../base/run/result/ResultPanel.tsx';
 import { flowSummaryOf } from '../../base/text/flow-texts.ts';
 import { durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
-import { failureHeadline, runFailureOf } from '../../base/text/run-failure.ts';
-import { stoppedHeadline, RUN_WORDS } from '../../base/text/run-headline.ts';
+import { runFailureOf } from '../../base/text/run-failure.ts';
+import { RUN_WORDS } from '../../base/text/run-operations.ts';
 import {
   anomaliesOf,
   behindText,
@@ -32,7 +31,7 @@ import {
 import { valueWithin } from '../../base/text/short-value.ts';
 import { streamedText } from '../../base/text/streamed-text.ts';
 import { timeText } from '../../base/text/time-text.ts';
-import { isPause, nodesText, promptOf, waitingText } from '../../base/text/wait-texts.ts';
+import { isPause, nodesText, promptOf } from '../../base/text/wait-texts.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
@@ -45,28 +44,19 @@ import {
   writesSentence,
 } from './run-story.ts';
 import { RunChanges } from './RunChanges.tsx';
-import type { RunTime } from './time/run-time.ts';
-import { causeOf, SLOW_US } from './time/time-cause.ts';
 import type { RunPage } from './use-run-page.ts';
 import { ValueText } from '../../base/ui/ValueText.tsx';
 import { ForgetButton } from '../../base/page/Forget.tsx';
 import { Sentence } from '../../base/blocks/Sentence.tsx';
-import { Clauses } from '../../base/run/result/Clauses.tsx';
 import { runLabelOf } from '../../base/text/run-label.ts';
-import { tellsResult, useClauses } from './use-clauses.ts';
-import { useFailedBlock } from './use-failed-block.ts';
-import { capital } from '../../base/text/phrases.ts';
+import { useVerdict } from './use-verdict.ts';
 import { boxesOf, useDrawnText } from '../../base/blocks/drawn-names.ts';
-import { useShortfall } from '../../base/run/marks/use-shortfall.ts';
 import { EditBlockLink } from './EditBlockLink.tsx';
+import { verdictText } from '../../base/run/run-verdict.ts';
 import styles from './Run.module.css';
 
 interface Props {
   readonly page: RunPage;
-}
-
-interface TimedProps extends Props {
-  readonly time: RunTime | undefined;
 }
 
 const HEADLINE_LENGTH_MAX = 26;
@@ -87,11 +77,6 @@ function settlementOf({ retriedBy, supersededBy, dismissed }: InvocationStatus) 
   return dismissed === true ? 'dismissed' : undefined;
 }
 
-function useRefusal({ record, program }: RunPage) {
-  const nodes = useRun((run) => run.nodes);
-  return record.status === 'succeeded' ? refusalOf(program.dag, nodes) : undefined;
-}
-
 const ACTION_WORDS: Readonly<Record<string, string>> = {
   retry: 'Retried',
   cancel: 'Cancelled',
@@ -110,7 +95,7 @@ function Facts({ page }: Props) {
   const settlement = settlementOf(record);
   const name = runLabelOf(record);
   const shape =
-    useRefusal(page) === undefined && (!settlement || status === 'succeeded')
+    useVerdict(page).verdict.kind !== 'refused' && (!settlement || status === 'succeeded')
       ? status
       : 'cancelled';
   const facts = [
@@ -217,136 +202,59 @@ function Facts({ page }: Props) {
   );
 }
 
-function Returned({
-  run,
-  isFirst = true,
-}: {
-  readonly run: InvocationStatus;
-  readonly isFirst?: boolean;
-}) {
-  const verb = (word: string) => <span data-part="verb">{isFirst ? capital(word) : word}</span>;
+function Returned({ run }: { readonly run: InvocationStatus }) {
+  const verb = (word: string) => <span data-part="verb">{word}</span>;
   const text = JSON.stringify(run.results ?? run.result);
   const streamed = streamedText(text);
   if (streamed !== undefined)
     return (
       <>
-        {verb('streamed')} {streamed}
+        {verb('Streamed')} {streamed}
       </>
     );
   if (!isShortResult(run))
     return (
       <>
-        {verb('returned')}{' '}
+        {verb('Returned')}{' '}
         <code>{valueWithin(JSON.stringify(run.result) ?? text ?? '', HEADLINE_LENGTH_MAX)}</code>
       </>
     );
   return (
     <>
-      {verb('returned')} <code data-testid="result-value">{text ?? 'nothing'}</code>
+      {verb('Returned')} <code data-testid="result-value">{text ?? 'nothing'}</code>
     </>
   );
 }
 
-/** `id 1042 got Yes, sent POST /charge and put order:1042` */
-function Did({ page, isSlow = false }: Props & { readonly isSlow?: boolean }) {
+function Headline({ page }: Props) {
   const { record } = page;
-  const name = runLabelOf(record);
-  const clauses = useClauses(page);
-  // A long result has its card, and would push the rest out of view.
-  const showsResult = isShortResult(record)
-    ? tellsResult(page, clauses)
-    : clauses.length === 0 && !isSlow;
-  if (clauses.length === 0 && !showsResult) return name.isId ? 'Done' : `${name.text} is done`;
-  const hasSubject = !name.isId;
+  const { verdict, tellsResult } = useVerdict(page);
+  const drawn = useDrawnText();
+  if (verdict.kind === 'failed') {
+    const { block, failure, cause } = verdict;
+    return (
+      <>
+        {block ? <Sentence parts={block.sentence.brief} /> : drawn(failure.node ?? 'The run')}{' '}
+        failed: <em data-tone={settlementOf(record)}>{drawn(cause)}</em>
+      </>
+    );
+  }
+  if (verdict.kind === 'anomaly') return <em>{verdictText(verdict)}</em>;
+  const [wait, second] = verdict.kind === 'waiting' ? (record.waits ?? []) : [];
+  const prompt = wait && !second && promptOf(wait);
+  if (verdict.kind !== 'done') return prompt || drawn(verdictText(verdict));
+  // The page has the reads in its picture, and a long result in a card.
+  const text = drawn(verdictText({ ...verdict, operations: { ...verdict.operations, read: [] } }));
   return (
     <>
-      {hasSubject && `${name.text} `}
-      <Clauses clauses={clauses} hasSubject={hasSubject} continues={showsResult} />
-      {showsResult && clauses.length > 0 && <span data-part="verb"> and </span>}
-      {showsResult && <Returned run={record} isFirst={!hasSubject && clauses.length === 0} />}
+      {text} {(isShortResult(record) ? tellsResult : text === 'Done.') && <Returned run={record} />}
     </>
   );
-}
-
-function Headline({ page, time }: TimedProps) {
-  const { record, marks } = page;
-  const refusal = useRefusal(page);
-  const nodes = useRun((run) => run.nodes);
-  const failure = runFailureOf(undefined, record, nodes);
-  const [anomaly] = anomaliesOf({ marks });
-  const { status, waits = [] } = record;
-  const block = useFailedBlock(page);
-  const [drawn, shortfall] = [useDrawnText(), useShortfall()];
-  const name = runLabelOf(record);
-  const subject = name.isId ? 'The run' : name.text;
-  const lead = name.isId ? '' : `${subject}: `;
-  const stopped = failure && stoppedHeadline(failure);
-  if (stopped !== undefined) return lead + drawn(stopped);
-  if (failure !== undefined) {
-    const { node, thrown, detail } = failure;
-    const words =
-      (thrown?.name === 'Error' || block !== undefined) && thrown?.message
-        ? stripAnsi(thrown.message)
-        : undefined;
-    const place = block ? <Sentence parts={block.sentence.brief} /> : node && drawn(node);
-    return (
-      <>
-        {name.isId || place === undefined ? (
-          <>{place ?? subject} failed:</>
-        ) : (
-          <>
-            {subject} <span data-part="verb">failed at</span> {place}:
-          </>
-        )}{' '}
-        <em data-tone={settlementOf(record)}>
-          {words ?? drawn(thrown === undefined ? detail : failureHeadline(failure))}
-        </em>
-      </>
-    );
-  }
-  if (anomaly !== undefined) {
-    return (
-      <>
-        {name.isId ? 'Done' : `${subject} is done`}, but with{' '}
-        <em>{anomaly.mark === 'lost-update' ? 'a lost update' : anomaly.name}</em> on{' '}
-        {nodesText(anomaly.keys)}
-      </>
-    );
-  }
-  if (refusal !== undefined) return lead + refusal.text;
-  if (status === 'succeeded' && shortfall !== undefined)
-    return (
-      <>
-        <Did page={page} isSlow />, but <em>{shortfall}</em>
-      </>
-    );
-  if (status === 'succeeded') {
-    const cause = time !== undefined && time.workUs >= SLOW_US ? causeOf(time) : undefined;
-    if (cause === undefined) return <Did page={page} />;
-    return (
-      <>
-        <Did page={page} isSlow />, but <em data-tone="slow">{drawn(cause.text)}</em>
-      </>
-    );
-  }
-  if (record.onHold === true && waits.length === 0) return `${subject} is on hold`;
-  if (status === 'suspended') {
-    const [only, second] = waits;
-    const prompt = only && !second && promptOf(only);
-    return prompt ? `${lead}${prompt}` : `${subject} ${waitingText(waits)}`;
-  }
-  if (status !== 'running') return `${subject} was cancelled`;
-  if (record.heldBy !== undefined) return `${subject} waits for its turn`;
-  const running = [...nodes.values()].flatMap((node) =>
-    node.status === 'running' ? node.node : [],
-  );
-  if (running.length === 0) return `${subject} is in progress`;
-  return `${lead}${drawn(nodesText(running))} ${running.length === 1 ? 'is' : 'are'} running`;
 }
 
 function Summary({ page }: Props) {
   const { record, program, effects, waits } = page;
-  const refusal = useRefusal(page);
+  const { verdict, block } = useVerdict(page);
   const now = nowOf(useBackend());
   const mayChange = useMayChange();
   const nodes = useRun((run) => run.nodes);
@@ -359,7 +267,7 @@ function Summary({ page }: Props) {
   // Beside a failure, a node that a condition has skipped would read as one of its results.
   const isCutShort = status === 'failed' || status === 'cancelled';
   const kept = new Set(skippedBehind(failed, edges, nodes));
-  const mentioned = new Set(anomaliesOf(page).length > 0 ? [] : refusal?.skipped);
+  const mentioned = new Set(verdict.kind === 'refused' ? verdict.skipped : []);
   const boxes = program.dag === undefined ? [] : boxesOf(program.dag);
   const ownerOf = (id: string) => boxes.find((box) => box.nodes.includes(id))?.id ?? id;
   const idle = [...nodes.values()]
@@ -372,7 +280,6 @@ function Summary({ page }: Props) {
   const writes = effects && status !== 'succeeded' && !isOpen(status) && writesSentence(effects);
   const { handled } = flowSummaryOf(nodes);
   const ended = (effects?.runs.length ?? 1) > 1 ? [] : (waits?.ended ?? []).slice(-ENDED_WAITS_MAX);
-  const block = useFailedBlock(page);
   const culprit = failure?.function === undefined || block !== undefined ? undefined : failed;
   return (
     <p className={styles['summary']}>
@@ -408,16 +315,15 @@ function Summary({ page }: Props) {
   );
 }
 
-export function RunHead({ page, time }: TimedProps) {
+export function RunHead({ page }: Props) {
   const isLive = useStore(useBackend().connection, isCurrent);
-  const { record, marks } = page;
+  const { record } = page;
   const { status, invocation, result } = record;
-  const fields = fieldsOf(record);
-  const isResult =
-    tellsResult(page, useClauses(page)) && status === 'succeeded' && isShortResult(record);
-  const isMarked = anomaliesOf({ marks }).length > 0;
+  const label = runLabelOf(record);
+  const fields = fieldsOf(record).filter(({ name, text }) => `${name} ${text}` !== label.text);
+  const { verdict, tellsResult } = useVerdict(page);
+  const isResult = tellsResult && status === 'succeeded' && isShortResult(record);
   const hasResult = (record.results ?? result) !== undefined;
-  const hasRefusal = useRefusal(page) !== undefined;
   return (
     <section className={styles['head']} aria-label="This run" data-region>
       <div
@@ -427,9 +333,14 @@ export function RunHead({ page, time }: TimedProps) {
         data-run={invocation}
       >
         <Facts page={page} />
+        {!label.isId && (
+          <p className={styles['title']} data-testid="run-label">
+            {label.text}
+          </p>
+        )}
         <div className={styles['headline']}>
           <h2 aria-live="polite">
-            <Headline page={page} time={time} />
+            <Headline page={page} />
           </h2>
           {isResult && result !== undefined && (
             <CopyButton text={JSON.stringify(result)} label="Copy the result" />
@@ -446,7 +357,7 @@ export function RunHead({ page, time }: TimedProps) {
           )}
         </div>
         {isOpen(status) && !isLive && <p>The connection is lost. This is the last known state.</p>}
-        {isResult && (isMarked || (hasRefusal && hasResult)) && (
+        {isResult && (verdict.kind === 'anomaly' || (verdict.kind === 'refused' && hasResult)) && (
           <p className={styles['summary']}>
             <Returned run={record} />
           </p>

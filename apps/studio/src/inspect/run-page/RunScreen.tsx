@@ -93,7 +93,7 @@ function LoadedRun({ page }: { readonly page: RunPage }) {
       }
     >
       <main className={styles['page']}>
-        <RunHead page={page} time={time} />
+        <RunHead page={page} />
         <div className={styles['side']}>
           <RunAction page={page} />
           <RunCards page={page} />

@@ -1,13 +1,14 @@
 /** The sentences and large fields at the top of a run's page. Pure. */
-import type {
-  AnswerableWait,
-  EndedWait,
-  HeldBy,
-  InvocationEffects,
-  InvocationProgram,
-  InvocationStatus,
+import {
+  type AnswerableWait,
+  type EndedWait,
+  type HeldBy,
+  type InvocationEffects,
+  type InvocationProgram,
+  type InvocationStatus,
+  parseBeginning,
 } from '@stormglass/contract';
-import { describeLimit } from '@stormglass/core';
+import { describeLimit, parseJsonText } from '@stormglass/core';
 import { oneValueOf } from '../../base/run/marks/one-value.ts';
 import { writeCountsOf } from '../../base/text/effect-texts.ts';
 import { countText } from '../../base/text/format-amount.ts';
@@ -35,6 +36,31 @@ function fieldText(value: unknown): string {
 export function fieldsOf(run: InvocationStatus) {
   const fields = knownFieldsOf(run, run.waits?.length === 1 ? run.waits[0]?.question : undefined);
   return fields.slice(0, FIELDS_MAX).map(([name, value]) => ({ name, text: fieldText(value) }));
+}
+
+const membersOf = (preview: string | null | undefined): ReadonlyMap<string, string> =>
+  new Map(
+    Object.entries(Object(preview?.startsWith('{') ? parseBeginning(preview) : undefined)).map(
+      ([name, value]) => [name, fieldText(value)],
+    ),
+  );
+
+/** The fields that a write has changed in an object. `undefined` if its previews, which may be cut, show none. */
+export function changedFieldsOf(
+  before: string | null | undefined,
+  after: string | null | undefined,
+) {
+  const [had, has] = [membersOf(before), membersOf(after)];
+  const isWhole = (preview: typeof before) => preview === null || parseJsonText(preview ?? '').ok;
+  const changed = [...new Set([...has.keys(), ...had.keys()])]
+    .filter((name) => had.get(name) !== has.get(name))
+    // A field that a cut preview lacks may still be there.
+    .filter(
+      (name) =>
+        (had.has(name) || had.size === 0 || isWhole(before)) && (has.has(name) || isWhole(after)),
+    )
+    .map((name) => ({ name, was: had.get(name), is: has.get(name) ?? 'none' }));
+  return has.size === 0 || changed.length === 0 ? undefined : changed;
 }
 
 /** For a run that has failed or was cancelled. */

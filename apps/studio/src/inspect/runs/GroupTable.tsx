@@ -5,7 +5,7 @@ import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { TimeLeft } from '../../base/run/waits/TimeLeft.tsx';
-import { RUN_WORDS } from '../../base/text/run-headline.ts';
+import { RUN_WORDS } from '../../base/text/run-operations.ts';
 import { shortId } from '../../base/text/run-texts.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { Button } from '../../base/ui/Button.tsx';

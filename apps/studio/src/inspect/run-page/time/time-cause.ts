@@ -3,9 +3,6 @@ import { countText, durationText } from '../../../base/text/format-amount.ts';
 import { capital } from '../../../base/text/phrases.ts';
 import { type Bar, coveredUs, type RunTime, type TimeRow } from './run-time.ts';
 
-/** From this much work on, a run is slow, and its headline says why. */
-export const SLOW_US = 1_000_000;
-
 export interface Cause {
   readonly row: TimeRow;
   /** `pay took 2.50 s` */
