@@ -9,7 +9,6 @@ import { MarkPlayer } from '../../base/dag-picture/mark-player.ts';
 import { useMayMove } from '../../base/dag-picture/Motion.tsx';
 import { ReadBar } from '../../base/run/marks/ReadBar.tsx';
 import { countText } from '../../base/text/format-amount.ts';
-import { shortValue } from '../../base/text/short-value.ts';
 import { useTraffic } from '../../base/traffic/traffic-store.ts';
 import { Mark } from '../../base/ui/Mark.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
@@ -21,6 +20,9 @@ import { useFigures } from '../../inspect/live/use-figures.ts';
 import { hitsOf, type NodePlace, placesOf, runRateOf, withoutWrites } from './live-view.ts';
 import { LIVE_QUESTION } from './LiveOpening.tsx';
 import { ProjectorSlide } from './ProjectorSlide.tsx';
+import { CacheCard, StoreTile } from '../../base/caches-and-store/Cards.tsx';
+import { Floors } from '../../base/caches-and-store/Floors.tsx';
+import { valuesOf } from '../../base/dag-picture/run-floors.tsx';
 import styles from './Projector.module.css';
 
 const NO_DRAFT = { isOpen: false, isDraft: false };
@@ -49,13 +51,13 @@ function useMarks(sample: DagTraffic['sample']) {
   return attach;
 }
 
-interface FloorsProps {
+interface PictureProps {
   readonly dag: DagDetail;
   readonly places: ReadonlyMap<string, NodePlace>;
   readonly traffic: DagTraffic | undefined;
 }
 
-function Floors({ dag, places, traffic }: FloorsProps) {
+function SlidePicture({ dag, places, traffic }: PictureProps) {
   const attach = useMarks(traffic?.sample);
   const { nodes = [], caches = [], keys = [] } = traffic ?? {};
   const prefix = prefixOf(keys);
@@ -103,38 +105,41 @@ function Floors({ dag, places, traffic }: FloorsProps) {
           <i /> run <Mark kind="hit" /> hit <Mark kind="miss" /> miss
         </p>
       </div>
-      <div className={styles['caches']} role="group" aria-label="Caches">
-        <b>Caches</b>
-        <div>
-          {caches
-            .toSorted((a, b) => a.worker.localeCompare(b.worker, 'en', { numeric: true }))
-            .map((cache) => {
-              const reads = hitsOf([cache]);
-              return (
-                <p key={cache.worker} data-workers={cache.worker}>
-                  <b className="ellipsis">
-                    {caches.length <= TILES_MAX && 'Cache of '}
-                    {cache.worker}
-                  </b>{' '}
-                  <span>
-                    <strong>{reads?.share}</strong> {reads ? 'hits' : 'no reads'}
-                  </span>
-                </p>
-              );
-            })}
-        </div>
-      </div>
-      <div className={styles['store']} role="group" aria-label="Store" data-deep>
-        <b>Store</b>
-        <div>
-          {tiles.map((tile) => (
-            <p key={tile.key} data-key={tile.key}>
-              <code className="ellipsis">{tile.key.slice(prefix.length)}</code>{' '}
-              <strong>{storeText(tile) ?? shortValue(tile.store?.preview ?? '')}</strong>
-            </p>
-          ))}
-        </div>
-      </div>
+      <Floors
+        className={styles['floors']}
+        form="strips"
+        caches={caches
+          .toSorted((a, b) => a.worker.localeCompare(b.worker, 'en', { numeric: true }))
+          .map(({ worker, ...counts }) => {
+            const reads = hitsOf([counts]);
+            return (
+              <CacheCard
+                key={worker}
+                worker={worker}
+                title={caches.length > TILES_MAX ? worker : undefined}
+                rows={[]}
+              >
+                <span>
+                  {reads ? (
+                    <>
+                      <strong>{reads.share}</strong> hits
+                    </>
+                  ) : (
+                    'no reads'
+                  )}
+                </span>
+              </CacheCard>
+            );
+          })}
+        store={tiles.map((tile) => (
+          <StoreTile
+            key={tile.key}
+            name={tile.key}
+            label={<code>{tile.key.slice(prefix.length)}</code>}
+            {...valuesOf(storeText(tile) ?? tile.store?.preview)}
+          />
+        ))}
+      />
       <svg className={styles['marks']} data-layer="trips" aria-hidden />
     </div>
   );
@@ -191,7 +196,7 @@ export function LiveSlide({ name }: { readonly name: string }) {
     >
       {dag &&
         (places ? (
-          <Floors {...{ dag, places, traffic }} />
+          <SlidePicture {...{ dag, places, traffic }} />
         ) : (
           <TrafficPicture
             className={styles['large']}

@@ -13,14 +13,24 @@ import styles from './Cards.module.css';
 /** A longer value is no figure, and gets smaller type. */
 const FIGURE_LENGTH_MAX = 8;
 
-export interface ShownValue {
+/** A copy of a key, as a row of a cache or as a tile of the store. */
+export interface ShownCopy {
+  /** A key's name, or words such as `its copy`. */
+  readonly label?: ReactNode;
+  /** The key, for a mark that arrives at it. */
+  readonly name?: string | undefined;
+  readonly mark?: MarkKind | undefined;
   readonly value: string;
   /** The whole value, if `value` is a part of it. */
   readonly whole?: string | undefined;
   readonly version?: CopyVersion | undefined;
+  readonly note?: ReactNode;
+  readonly tone?: 'bad' | 'now' | 'stale' | undefined;
+  /** By default only a card's first row has large figures. */
+  readonly isLead?: boolean | undefined;
 }
 
-export const Figure = ({ value, whole }: ShownValue) => (
+export const Figure = ({ value, whole }: Pick<ShownCopy, 'value' | 'whole'>) => (
   <span
     className={styles['figure']}
     title={whole === undefined || whole === value ? value : `${value}\n${whole}`}
@@ -30,66 +40,85 @@ export const Figure = ({ value, whole }: ShownValue) => (
   </span>
 );
 
-export interface CacheRow extends ShownValue {
-  readonly label: string;
-  /** The label is the name of a key. */
-  readonly isKey?: boolean | undefined;
-  readonly mark?: MarkKind | undefined;
-  /** By default only the first row has large figures. */
-  readonly isLead?: boolean | undefined;
-}
+const Label = ({ label, name, mark }: Partial<ShownCopy>) => (
+  <>
+    {mark !== undefined && <Mark kind={mark} size={13} isSpoken={name !== undefined} />}
+    <span className="ellipsis" title={typeof label === 'string' ? label : name}>
+      {label ?? <code>{name}</code>}
+    </span>
+  </>
+);
+
+/** A row that is `undefined` keeps its place free. */
+export const CopyRows = ({ rows }: { readonly rows: readonly (ShownCopy | undefined)[] }) =>
+  rows.map((row, at) => (
+    <div
+      key={at}
+      className={styles['held']}
+      data-key={row?.name}
+      data-lead={(row && (row.isLead ?? at === 0)) || undefined}
+      data-tone={row?.tone}
+    >
+      {row && (
+        <Copy
+          label={
+            <span className={styles['label']}>
+              <Label {...row} />
+            </span>
+          }
+          value={<Figure {...row} />}
+          version={row.version}
+          note={row.note}
+        />
+      )}
+    </div>
+  ));
 
 interface CacheCardProps {
   readonly worker: string;
+  /** The further workers that share the card. Its rows then scroll. */
+  readonly others?: readonly string[] | undefined;
+  /** Replaces `Cache of w1`. */
+  readonly title?: ReactNode;
   /** Tells two cards of one worker apart. */
   readonly anchor?: string | undefined;
   readonly isCurrent?: boolean | undefined;
-  readonly rows: readonly CacheRow[];
+  readonly isDead?: boolean | undefined;
+  readonly rows: readonly (ShownCopy | undefined)[];
   /** Stands in place of the rows, if there are none. */
   readonly empty?: string | undefined;
   /** Stand at the end of the heading. */
   readonly children?: ReactNode;
 }
 
-export function CacheCard({
-  worker,
-  anchor = worker,
-  isCurrent,
-  rows,
-  empty,
-  children,
-}: CacheCardProps) {
+export function CacheCard(props: CacheCardProps) {
+  const { worker, others = [], title, anchor = worker, rows, empty, children } = props;
+  const workers = [worker, ...others].join(' ');
   return (
     <div
       className={styles['cache']}
       data-anchor={`cache-${anchor}`}
-      data-current={isCurrent || undefined}
+      data-place={`cache-${anchor}`}
+      data-workers={workers}
+      data-current={props.isCurrent || undefined}
+      data-dead={props.isDead || undefined}
       data-testid={`cache-${worker}`}
     >
       <div className={styles['title']}>
-        <b>Cache of {worker}</b> {children}
+        <b>{title ?? `Cache of ${worker}`}</b> {children}
       </div>
-      {rows.length === 0 && (
+      {rows.length === 0 && empty !== undefined && (
         <p className={styles['held']} data-empty>
           {empty}
         </p>
       )}
-      {rows.map(({ label, isKey, mark, isLead, ...shown }, at) => (
-        <div key={at} className={styles['held']} data-lead={(isLead ?? at === 0) || undefined}>
-          <Copy
-            label={
-              <span className={styles['label']}>
-                {mark !== undefined && <Mark kind={mark} size={13} />}
-                <span className="ellipsis" title={label}>
-                  {isKey ? <code>{label}</code> : label}
-                </span>
-              </span>
-            }
-            value={<Figure {...shown} />}
-            version={shown.version}
-          />
+      {others.length > 0 && rows.length > 0 ? (
+        <div className={styles['shared']} role="group" aria-label={workers} tabIndex={0}>
+          <CopyRows rows={rows} />
         </div>
-      ))}
+      ) : (
+        <CopyRows rows={rows} />
+      )}
     </div>
   );
 }
@@ -128,36 +157,43 @@ export function ComparisonCard({ comparison, heading, anchor }: ComparisonCardPr
   );
 }
 
-interface StoreTileProps extends ShownValue {
+interface StoreTileProps extends ShownCopy {
   /** The key, or the replica. */
   readonly name: string;
-  /** Replaces the name. */
-  readonly title?: ReactNode;
-  readonly note?: ReactNode;
-  readonly tone?: 'bad' | 'now' | undefined;
+  /** It keeps its place free. */
+  readonly isAbsent?: boolean | undefined;
+  /** The steps that have led to its value. They stand below its name. */
+  readonly rows?: readonly ShownCopy[] | undefined;
 }
 
-export function StoreTile({ name, title, note, tone, ...shown }: StoreTileProps) {
+export function StoreTile({ note, tone, version, isAbsent, rows, ...shown }: StoreTileProps) {
+  const { name } = shown;
+  const isInline = version?.isInline === true;
   return (
     <div
       className={styles['tile']}
       data-anchor={`store store-${name.replaceAll(/\s/gu, '_')}`}
+      data-place={`stored-${name}`}
+      data-key={name}
       data-tone={tone}
+      data-absent={isAbsent || undefined}
       data-testid={`stored-${name}`}
+      {...(rows && { role: 'group', 'aria-label': name, tabIndex: 0 })}
     >
       <Copy
         label={
           <p>
-            <span className="ellipsis" title={name}>
-              {title ?? <code>{name}</code>}
+            <span className={styles['key']}>
+              <Label {...shown} />
             </span>{' '}
             {Boolean(note) && <span>{note}</span>}
-            <Siblings count={shown.version?.siblings} />
+            {!isInline && <Siblings count={version?.siblings} />}
           </p>
         }
         value={<Figure {...shown} />}
-        version={shown.version && { ...shown.version, siblings: undefined }}
+        version={isInline ? version : version && { ...version, siblings: undefined }}
       />
+      {rows && <CopyRows rows={rows} />}
     </div>
   );
 }

@@ -6,8 +6,9 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { createContext, type ReactNode, useMemo, useState } from 'react';
 import { IconButton } from '../ui/Button.tsx';
 import { useBox } from '../ui/use-box.ts';
-import { type CacheCard, sharedCardsOf, type StoreTile } from './floors.ts';
-import { Cache, MoreKeys, Tile } from './Floors.tsx';
+import { type CacheContents, type HeldKey, sharedCardsOf } from './floors.ts';
+import { Cache, MoreKeys, Tile } from './DagFloors.tsx';
+import { Floors, Nothing } from '../caches-and-store/Floors.tsx';
 import styles from './Picture.module.css';
 
 interface TopFloorRoom {
@@ -21,8 +22,8 @@ export const TopFloor = createContext<TopFloorRoom | undefined>(undefined);
 interface PictureProps {
   /** Gives the picture its height. */
   readonly className?: string | undefined;
-  readonly caches: readonly CacheCard[];
-  readonly store: readonly StoreTile[];
+  readonly caches: readonly CacheContents[];
+  readonly store: readonly HeldKey[];
   /**
    * `strips` keeps the lower floors small, until the reader opens them. `foldable` does so in a low picture,
    * and otherwise lets the reader fold them.
@@ -65,10 +66,10 @@ const CARD_WIDTH = 168;
 const TITLE_WIDTH = 160;
 
 /** At least one, and as many as have room for their whole key and a short value. */
-function tilesInStrip(store: readonly StoreTile[], room: number): number {
+function tilesInStrip(store: readonly HeldKey[], room: number): number {
   let used = 64;
   const first = store.findIndex(
-    ({ key, version }) => (used += 7.8 * key.length + (version ? 300 : 104)) > room,
+    ({ name, version }) => (used += 7.8 * name.length + (version ? 300 : 104)) > room,
   );
   return first === -1 ? store.length : Math.max(1, first);
 }
@@ -103,6 +104,7 @@ export function Picture(props: PictureProps) {
           ? 2
           : 3,
   );
+  const Chevron = isOpened ? ChevronDown : ChevronUp;
   return (
     <div
       ref={ref}
@@ -122,70 +124,65 @@ export function Picture(props: PictureProps) {
         )}
         {corner !== undefined && <div className={styles['corner']}>{corner}</div>}
       </div>
-      <div className={styles['caches']} role="group" aria-label="Caches" hidden={floors === 'none'}>
-        <p className={styles['floor']}>
-          <b>Caches</b> <span>{props.cachesTitle ?? 'One on each worker'}</span>
-        </p>
-        {cards.length === 0 ? (
-          <p className={styles['empty']}>{props.noCaches}</p>
-        ) : (
-          <ul>
-            {cards.map((card) => (
-              <Cache
-                key={card[0]?.worker}
-                caches={card}
-                rows={FORMS[form].rows}
-                noKeys={props.noCaches}
-                countsKeys={props.countsKeys === true}
-              />
-            ))}
-          </ul>
-        )}
-        {props.cachesNote !== undefined && (
-          <p className={styles['note']} data-testid="caches-note">
-            {props.cachesNote}
-          </p>
-        )}
-        {isFolded && caches.some(({ held = [] }) => held.length > 0) && (
-          <span className={styles['fold']}>
-            <IconButton
-              label={isOpened ? 'Fold the caches and the store' : 'Open the caches and the store'}
-              onPress={() => setOpened(!isOpened)}
-            >
-              {isOpened ? (
-                <ChevronDown size={16} aria-hidden />
-              ) : (
-                <ChevronUp size={16} aria-hidden />
+      {floors !== 'none' && (
+        <Floors
+          className={styles['lower']}
+          size="card"
+          form={form === 'strips' ? form : 'wide'}
+          pipes={cards.map((card) => ({ from: `cache-${card[0]?.worker}`, to: 'floor' }))}
+          cachesNote={props.cachesTitle}
+          caches={
+            cards.length === 0 ? (
+              <Nothing>{props.noCaches}</Nothing>
+            ) : (
+              cards.map((card) => (
+                <Cache
+                  key={card[0]?.worker}
+                  caches={card}
+                  rows={FORMS[form].rows}
+                  noKeys={props.noCaches}
+                  countsKeys={props.countsKeys === true}
+                />
+              ))
+            )
+          }
+          afterCaches={
+            <>
+              {isFolded && caches.some(({ held = [] }) => held.length > 0) && (
+                <span className={styles['fold']}>
+                  <IconButton
+                    label={`${isOpened ? 'Fold' : 'Open'} the caches and the store`}
+                    onPress={() => setOpened(!isOpened)}
+                  >
+                    <Chevron size={16} aria-hidden />
+                  </IconButton>
+                </span>
               )}
-            </IconButton>
-          </span>
-        )}
-      </div>
-      <div
-        className={styles['store']}
-        role="group"
-        aria-label="Store"
-        data-deep
-        hidden={floors === 'none'}
-      >
-        <p className={styles['floor']}>
-          <b>Store</b> <span>{props.storeTitle ?? 'Keeps every key'}</span>
-        </p>
-        {tiles.length === 0 ? (
-          <p className={styles['empty']}>{props.noKeys}</p>
-        ) : (
-          <ul>
-            {tiles.map((tile) => (
-              <Tile key={tile.key} tile={tile} isStrip={form === 'strips'} />
-            ))}
-            {(form === 'strips' || props.countsKeys) && store.length > tiles.length && (
-              <li className={styles['more']}>
-                <MoreKeys keys={store.slice(tiles.length)} title="More keys in the store" />
-              </li>
-            )}
-          </ul>
-        )}
-      </div>
+              {props.cachesNote !== undefined && (
+                <p className={styles['note']}>
+                  <span data-over-marks data-testid="caches-note">
+                    {props.cachesNote}
+                  </span>
+                </p>
+              )}
+            </>
+          }
+          storeNote={props.storeTitle ?? 'Keeps every key'}
+          store={
+            <>
+              {tiles.length === 0 && <Nothing>{props.noKeys}</Nothing>}
+              {tiles.map((tile) => (
+                <Tile key={tile.name} tile={tile} isStrip={form === 'strips'} />
+              ))}
+              {(form === 'strips' || props.countsKeys) && store.length > tiles.length && (
+                <span className={styles['more']}>
+                  <MoreKeys keys={store.slice(tiles.length)} title="More keys in the store" />
+                </span>
+              )}
+            </>
+          }
+        />
+      )}
       {props.below}
     </div>
   );

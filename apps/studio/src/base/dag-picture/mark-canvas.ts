@@ -102,7 +102,9 @@ export class MarkCanvas {
       context.restore();
     }
     // Where caches stand in several rows, a route passes behind the cards of the others.
-    for (const card of canvas.parentElement?.querySelectorAll('[data-workers]') ?? []) {
+    for (const card of canvas.parentElement?.querySelectorAll(
+      '[data-workers], [data-over-marks]',
+    ) ?? []) {
       const covered = card.getBoundingClientRect();
       context.clearRect(covered.x - box.x, covered.y - box.y, covered.width, covered.height);
     }

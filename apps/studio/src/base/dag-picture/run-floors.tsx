@@ -12,7 +12,7 @@ import { Mark } from '../ui/Mark.tsx';
 import type { MarkKind } from '../ui/mark-shapes.ts';
 import { countText } from '../text/format-amount.ts';
 import { shortValue } from '../text/short-value.ts';
-import type { CacheCard, HeldKey, StoreTile } from './floors.ts';
+import type { CacheContents, HeldKey } from './floors.ts';
 import { writerOfWrite } from '../run/marks/access-versions.ts';
 import { copyOf, versionAt } from '../run/marks/held-copies.ts';
 
@@ -27,11 +27,16 @@ function fieldsOf(preview: string): readonly string[] {
   }
 }
 
-/** A figure is printed large, and any other value small. A long object shows the names of its fields. */
-export function ShortValue({ preview }: { readonly preview: string }) {
+/** A long object shows the names of its fields. */
+function shortTextOf(preview: string): string {
   const short = shortValue(preview);
   const fields = short.endsWith('…') ? fieldsOf(preview) : [];
-  const text = fields.length > 0 ? shortValue(`{${fields.join(', ')}}`) : short;
+  return fields.length > 0 ? shortValue(`{${fields.join(', ')}}`) : short;
+}
+
+/** A figure is printed large, and any other value small. */
+export function ShortValue({ preview }: { readonly preview: string }) {
+  const text = shortTextOf(preview);
   return (
     <span
       title={text === preview ? text : `${text}\n${preview}`}
@@ -45,12 +50,10 @@ export function ShortValue({ preview }: { readonly preview: string }) {
 /** With more siblings than this, a card shows only the value that a get returns. */
 const VALUES_MAX = 3;
 
-const valuesOf = (previews: string | readonly string[]) =>
-  [previews].flat().map((preview, at) => (
-    <span key={at} data-sibling={at > 0 || undefined}>
-      <ShortValue preview={preview} />{' '}
-    </span>
-  ));
+export const valuesOf = (previews: string | readonly string[] = []) => ({
+  value: [previews].flat().map(shortTextOf).join(' | '),
+  whole: [previews].flat().join(' | '),
+});
 
 const isEmpty = (version: object): boolean => Object.keys(version).length === 0;
 
@@ -118,20 +121,18 @@ export function floorsOfRun(
         writer: isWrite ? writerOfWrite(access) : undefined,
       };
       return {
-        key,
+        name: key,
         mark,
-        value: valuesOf(own ?? []),
+        ...valuesOf(own),
         version: isEmpty(access.version) ? undefined : version,
       };
     }
     const { preview, previews, siblings } = copyOf([timeline], key, held);
     const stored = place === 'store' ? undefined : versionAt(timeline, key, 'store', lastStep);
     return {
-      key,
+      name: key,
       mark,
-      value: valuesOf(
-        previews.length > 1 && previews.length <= VALUES_MAX ? previews : (preview ?? []),
-      ),
+      ...valuesOf(previews.length > 1 && previews.length <= VALUES_MAX ? previews : preview),
       version: isEmpty(held) ? undefined : { version: held, holder: place, siblings, stored },
     };
   };
@@ -142,7 +143,7 @@ export function floorsOfRun(
   const rowsOf = (some: readonly Access[]) =>
     lastOfKeys(some).filter(({ key }) => !released.has(key));
   const caches = [...Map.groupBy(accesses, ({ worker }) => worker)].map(
-    ([worker, own]): CacheCard => ({
+    ([worker, own]): CacheContents => ({
       worker,
       href: workerAddress(worker),
       summary: summaryOf(own),
@@ -150,7 +151,7 @@ export function floorsOfRun(
     }),
   );
   const reached = accesses.filter((access) => ['write', 'merge', 'miss'].includes(markOf(access)));
-  const store = rowsOf(reached).map((access): StoreTile => ({
+  const store = rowsOf(reached).map((access): HeldKey => ({
     ...rowOf(access, 'store'),
     href: keyAddress(access.key),
   }));

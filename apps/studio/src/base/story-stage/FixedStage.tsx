@@ -93,6 +93,7 @@ export function FixedStage(props: FixedStageProps) {
       <div
         ref={scroller}
         className={styles['scroller']}
+        data-size="slide"
         {...(pans && { role: 'group', 'aria-label': 'Workers', tabIndex: 0, 'data-pans': true })}
       >
         <div ref={floors} className={styles['floors']}>
@@ -151,7 +152,7 @@ export function FixedStage(props: FixedStageProps) {
           <svg className={styles['marks']} data-layer="trips" aria-hidden />
         </div>
       </div>
-      <div className={styles['store']} role="group" aria-label="Store" data-deep>
+      <div className={styles['store']} role="group" aria-label="Store" data-size="slide" data-deep>
         <b>Store</b>
         {layout.hasVerdict && (
           <p

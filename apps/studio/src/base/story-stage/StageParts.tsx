@@ -1,8 +1,6 @@
-/** The parts of the stage: a function's card, a cache, a tile of the store, and a message. */
+/** The parts of the stage: a function's card, a message, and the contents of the shared caches and tiles. */
 import { ChevronRight } from 'lucide-react';
 import { type CSSProperties, Fragment } from 'react';
-import { Siblings } from '../clock-glyph/Copy.tsx';
-import { FittedVector } from '../clock-glyph/FittedVector.tsx';
 import { RunBadge, StateTag } from '../step-picture/Tags.tsx';
 import { Mark } from '../ui/Mark.tsx';
 import {
@@ -16,10 +14,8 @@ import {
   type StageTile,
 } from './stage-frame.ts';
 import type { PlacedCard, StageColumn } from './stage-layout.ts';
+import { CacheCard, type ShownCopy, StoreTile } from '../caches-and-store/Cards.tsx';
 import styles from './FixedStage.module.css';
-
-/** A longer value is no figure, and gets smaller type. */
-const FIGURE_LENGTH_MAX = 4;
 
 function Line({ line, isHere }: { readonly line: StageLine; readonly isHere: boolean }) {
   const { pieces, status, mark, value, was } = line;
@@ -94,11 +90,11 @@ export function FunctionCard({ card, frame, isFolded, isCommitting }: FunctionCa
   );
 }
 
-const Value = ({ value }: StageCopy) => (
-  <b title={value} data-long={value.length > FIGURE_LENGTH_MAX || undefined}>
-    {value}
-  </b>
-);
+/** A stage has room for a vector only in one line. */
+const inline = ({ value, version }: StageCopy) => ({
+  value,
+  version: version && { ...version, isInline: true },
+});
 
 interface CacheProps {
   readonly column: StageColumn;
@@ -108,73 +104,41 @@ interface CacheProps {
 
 export function Cache({ column: { worker, keys }, copies, isDead }: CacheProps) {
   const held = [...(copies?.values() ?? [])];
+  const rows = keys.map((name): ShownCopy | undefined => {
+    const copy = copies?.get(name);
+    if (copy === undefined) return undefined;
+    const { value, version } = inline(copy);
+    const shown = { value, version: version && { ...version, siblings: undefined } };
+    return {
+      ...shown,
+      label: <code title={name}>{name}</code>,
+      isLead: true,
+      tone: copy.isStale ? 'stale' : undefined,
+    };
+  });
   return (
-    <div
-      className={styles['cache']}
-      data-place={`cache-${worker}`}
-      data-dead={isDead || undefined}
-      data-testid={`cache-${worker}`}
-    >
-      <i data-workers={worker} />
-      <div className={styles['title']}>
-        <b className="ellipsis">Cache of {worker}</b>{' '}
-        {held.some(({ isStale }) => isStale) && <StateTag text="stale" tone="warn" />}
-        {held.length === 0 && <span>{isDead ? 'gone' : 'empty'}</span>}
-      </div>
-      {keys.map((key) => {
-        const copy = copies?.get(key);
-        return (
-          <div
-            key={key}
-            className={styles['copy']}
-            data-held={copy !== undefined || undefined}
-            data-stale={copy?.isStale || undefined}
-            data-vector-room
-          >
-            {copy && (
-              <>
-                <p>
-                  <code title={key}>{key}</code> <Value {...copy} />
-                </p>{' '}
-                {copy.version && <FittedVector {...copy.version} isInline />}
-              </>
-            )}
-          </div>
-        );
-      })}
-    </div>
+    <CacheCard {...{ worker, rows, isDead }}>
+      {held.some(({ isStale }) => isStale) && <StateTag text="stale" tone="warn" />}
+      {held.length === 0 && <span className={styles['absence']}>{isDead ? 'gone' : 'empty'}</span>}
+    </CacheCard>
   );
 }
 
-export function Tile({
+export const Tile = ({
   name,
   tile,
 }: {
   readonly name: string;
   readonly tile: StageTile | undefined;
-}) {
-  const { version, note, isCurrent } = tile ?? {};
-  return (
-    <div
-      className={styles['tile']}
-      data-place={`stored-${name}`}
-      data-absent={tile === undefined || undefined}
-      data-current={isCurrent || undefined}
-      data-testid={`stored-${name}`}
-      data-vector-room
-    >
-      <p>
-        <code title={name}>{name}</code> {note !== undefined && <span>{note}</span>}{' '}
-        {tile && version?.shares === undefined && <Value {...tile} />}
-      </p>{' '}
-      {version && (
-        <div>
-          <FittedVector {...version} isInline /> <Siblings count={version.siblings} isShort />
-        </div>
-      )}
-    </div>
-  );
-}
+}) => (
+  <StoreTile
+    {...inline(tile ?? { value: '' })}
+    name={name}
+    note={tile?.note}
+    tone={tile?.isCurrent ? 'now' : undefined}
+    isAbsent={tile === undefined}
+  />
+);
 
 interface MessageProps {
   readonly message: StageMessage;

@@ -2,17 +2,14 @@
 import type { DagTraffic, TrafficKey } from '@stormglass/contract';
 import { keyAddress, workerAddress } from '../../base/address/addresses.ts';
 import { coversVector, isSameVector } from '../../base/clock-glyph/vector-order.ts';
-import type { CacheCard, HeldKey, StoreTile } from '../../base/dag-picture/floors.ts';
-import { ShortValue } from '../../base/dag-picture/run-floors.tsx';
+import type { CacheContents, HeldKey } from '../../base/dag-picture/floors.ts';
+import { valuesOf } from '../../base/dag-picture/run-floors.tsx';
 import { countText } from '../../base/text/format-amount.ts';
 import { isSampled, readsOf, shareText } from './figures.ts';
 import { prefixOf, storeText } from './key-versions.ts';
+import styles from './Live.module.css';
 
 const OTHER_KEYS = 2;
-
-const valueOf = (preview: string | undefined) =>
-  preview !== undefined && <ShortValue preview={preview} />;
-const words = (text: string) => <span data-long>{text}</span>;
 
 type Held = TrafficKey['caches'][number];
 
@@ -21,7 +18,9 @@ function standingOf({ version, behind = 0 }: Held, store: TrafficKey['store']) {
   if (store === undefined) return undefined;
   if (isSameVector(version, store.version)) return 'same as the store';
   if (coversVector(version, store.version)) return undefined;
-  return <b data-note="behind">{behind > 0 && countText(behind, 'write')} behind the store</b>;
+  return (
+    <b className={styles['behind']}>{behind > 0 && countText(behind, 'write')} behind the store</b>
+  );
 }
 
 export function floorsOfTraffic(
@@ -35,25 +34,23 @@ export function floorsOfTraffic(
   const nameOf = ({ key }: TrafficKey) => <code>{key.slice(prefix.length)}</code>;
 
   const heldOf = (of: TrafficKey, worker: string): HeldKey => {
-    const row = { key: of.key, name: of.key.slice(prefix.length), label: nameOf(of) };
+    const row = { name: of.key, label: nameOf(of) };
     const cached = of.caches.find((cache) => cache.worker === worker);
     if (cached === undefined)
       return {
         ...row,
-        value: words(traffic.silentWorkers?.includes(worker) ? 'no answer' : 'not here'),
+        value: traffic.silentWorkers?.includes(worker) ? 'no answer' : 'not here',
       };
     const { preview, version, siblings = 1, shares, behind = 0 } = cached;
-    const value = valueOf(preview);
+    const shown = { ...row, ...valuesOf(preview) };
     if (of === followed)
       return {
-        ...row,
-        value,
+        ...shown,
         version: { version, siblings, shares, holder: worker, stored: of.store?.version },
         note: standingOf(cached, of.store),
       };
     return {
-      ...row,
-      value,
+      ...shown,
       ...(siblings > 1 && { mark: 'siblings' }),
       ...(behind > 0 && {
         mark: 'stale',
@@ -65,7 +62,7 @@ export function floorsOfTraffic(
       }),
     };
   };
-  const caches = (traffic.caches ?? []).map(({ worker, machine, ...counts }): CacheCard => {
+  const caches = (traffic.caches ?? []).map(({ worker, machine, ...counts }): CacheContents => {
     const { hits, all } = readsOf([counts]);
     const none = traffic.judged > 0 ? 'no reads' : undefined;
     return {
@@ -76,23 +73,19 @@ export function floorsOfTraffic(
       held: keys.map((key) => heldOf(key, worker)),
     };
   });
-  const store = keys.map((of): StoreTile => {
+  const store = keys.map((of): HeldKey => {
     const { key, lostUpdates } = of;
     const { version, siblings = 1, shares, preview } = of.store ?? {};
     const absence = storeText(of);
     const lost =
       lostUpdates > 0 && `${isSampled(traffic) ? '≈' : ''}${countText(lostUpdates, 'update')} lost`;
     return {
-      key,
+      name: key,
       label: nameOf(of),
       href: hasLinks ? keyAddress(key) : undefined,
-      isBad: lostUpdates > 0,
-      note: lost ? (
-        <b data-note>{lost}</b>
-      ) : (
-        of !== followed && siblings > 1 && `${siblings} siblings`
-      ),
-      value: absence === undefined ? valueOf(preview) : words(absence),
+      tone: lostUpdates > 0 ? 'bad' : undefined,
+      note: lost ? <b>{lost}</b> : of !== followed && siblings > 1 && `${siblings} siblings`,
+      ...valuesOf(absence ?? preview),
       version:
         of === followed ? version && { version, siblings, shares, holder: 'store' } : undefined,
     };

@@ -152,7 +152,7 @@ export function StepPicture({ floors, head, isLow, followed, rule, children }: S
         ) : (
           <StoreTile
             name={key}
-            title={
+            label={
               <Link href={keyAddress(key)}>
                 <code>{key}</code>
               </Link>

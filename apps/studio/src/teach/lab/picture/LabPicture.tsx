@@ -231,7 +231,7 @@ export function LabPicture(props: LabPictureProps) {
                 <StoreTile
                   key={replica ?? ''}
                   name={replica ?? followed}
-                  title={replica && `Replica ${replica}`}
+                  label={replica && `Replica ${replica}`}
                   note={held.label}
                   tone={!hasReplicas && (held.siblings ?? 0) > 1 ? 'bad' : undefined}
                   {...shownOf(held)}

@@ -69,7 +69,7 @@ export function RoundPicture({
             {pair.length > 0 ? (
               <UpdateCards updates={pair.map((tap) => updateOf(tap, nameOf(tap)))} hasBadges />
             ) : chosen === undefined && workers.length > 0 ? (
-              workers.map((worker) => <CacheCard key={worker} worker={worker} rows={[]} />)
+              workers.map((worker) => <CacheCard key={worker} worker={worker} rows={[]} empty="" />)
             ) : (
               <Nothing>
                 {chosen

@@ -36,7 +36,7 @@ export function TapPicture({
       store={
         <StoreTile
           name="stock"
-          title={
+          label={
             counted === undefined ? 'A later write' : counted === own ? 'Yours' : 'Your classmate’s'
           }
           note="counted"

@@ -1,11 +1,11 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import { Cache } from './Floors.tsx';
+import { Cache } from './DagFloors.tsx';
 
 function textOf(...keys: string[]): string {
   const caches = keys.map((key, at) => ({
     ...{ worker: `w${at + 1}`, machine: 'm1' },
-    held: [{ key, value: 7 + at }],
+    held: [{ name: key, value: `${7 + at}` }],
   }));
   const markup = renderToStaticMarkup(<Cache caches={caches} rows={1} noKeys="" />);
   return markup.replaceAll(/(?:<[^>]*>| )+/gu, ' ').trim();
