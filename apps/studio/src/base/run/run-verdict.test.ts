@@ -12,7 +12,7 @@ const failing = (node: string, error: object) => ({
   outcome: { error: { type: 'function-failed', detail: 'It threw.', node, error } },
 });
 const LOST = { marks: { 'lost-update': [{ key: 'stock' }] } };
-const BOOM = { name: 'Error', message: 'boom' };
+const BOOM = { name: 'Error', message: 'boom', stack: '' };
 const writes = ['a', 'b'].map((key, seq) => ({ key, seq, operation: 'put' }));
 
 test.each([

@@ -32,6 +32,7 @@ function summarize(stock: number, ...runs: number[][]) {
       seen.flatMap((value, index) => {
         const access = (operation: string, left: number) => ({
           run: `r${at}`,
+          step: 1,
           attempt: index + 1,
           operation,
           key: 'stock',
@@ -43,6 +44,7 @@ function summarize(stock: number, ...runs: number[][]) {
     ),
     keys: [{ key: 'stock', value: stock, siblings: [stock], version: { w: 9 } }],
     records: [],
+    steps: [],
   });
 }
 
