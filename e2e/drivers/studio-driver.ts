@@ -721,7 +721,10 @@ export class StudioDriver {
   async killWorker(id: string): Promise<void> {
     await this.#onClusterPage(async (page) => {
       await page.getByTestId(`kill-${id}`).click();
-      await page.getByTestId('confirm-kill').click();
+      await page
+        .getByRole('dialog')
+        .getByRole('button', { name: `Kill ${id}` })
+        .dblclick();
       await expect(page.getByRole('dialog')).toBeHidden();
     });
   }

@@ -99,7 +99,7 @@ export const BUDGETS = {
     remedy: 'Check the disk and the controller, or trace fewer runs.',
   },
   'to-do': {
-    title: 'Failed runs in To do',
+    title: 'Failed runs that are kept, settled or not',
     unit: 'count',
     atLimit: 'To do leaves out the oldest.',
     remedy: 'Fix what fails, or lower HISTORY_MB.',

@@ -5,9 +5,9 @@ import * as z from 'zod';
 
 export const clusterChange = z.object({
   at: z.string(),
-  /** As in the event `cluster.changed`: a change of the machines, or `compacted`. */
+  /** As in the event `cluster.changed`: a change of the machines, `worker-crashed` or `compacted`. */
   change: z.string(),
-  /** The machine, storage node or `controller` that has changed. */
+  /** The machine, worker, storage node or `controller` that has changed. */
   id: z.string(),
   /** The machine that joined or went, or the new holder. */
   machine: z.string().optional(),

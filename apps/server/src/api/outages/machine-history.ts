@@ -1,6 +1,6 @@
 /**
- * The changes of the machines and their outages, as `GET /api/v1/cluster/history` tells them. Every machine
- * has all of it, and answers while there is no controller.
+ * The changes of the machines, their outages and their workers' crashes, as `GET /api/v1/cluster/history`
+ * tells them. Every machine has all of it, and answers while there is no controller.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import {
@@ -95,9 +95,10 @@ export class MachineHistory {
     const event = entry.kind === 'cluster.changed' ? entry.event() : undefined;
     if (event?.kind !== 'cluster.changed' || entry.space !== undefined) return;
     const { change, id, machine, epoch, generation } = event;
-    if (!isMachineChange(change) && change !== 'compacted') return;
-    this.#changes.put(`${change} ${id} ${epoch ?? generation}`, {
-      ...{ at: new Date(this.#deps.nowMs()).toISOString(), change, id },
+    if (!isMachineChange(change) && change !== 'compacted' && change !== 'worker-crashed') return;
+    const at = new Date(this.#deps.nowMs()).toISOString();
+    this.#changes.put(`${change} ${id} ${epoch ?? generation ?? at}`, {
+      ...{ at, change, id },
       ...(machine !== undefined && { machine }),
       ...(epoch !== undefined && { epoch }),
     });

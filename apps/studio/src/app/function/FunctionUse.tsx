@@ -91,7 +91,11 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
                 {countText(callsOf(row), 'call')} in the {HEALTH_SPAN}
                 {callsOf(row) > row.runs && ', with those in DAGs'}
               </span>
-              <Marks row={row} runs={{ function: name, from: health.overview?.from }} />
+              <Marks
+                row={row}
+                dags={health.overview?.dags}
+                runs={{ function: name, from: health.overview?.from }}
+              />
             </>
           )}
           <Link href={runsAddress({ function: name })}>All runs</Link>

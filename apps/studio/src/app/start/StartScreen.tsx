@@ -163,7 +163,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
           <Button
             variant={shop === undefined ? 'primary' : 'outline'}
             data-testid="start-empty"
-            onPress={() => void newDag(backend).then((name) => navigate(dagAddress(name)))}
+            onPress={() => newDag(backend).then((name) => navigate(dagAddress(name)))}
           >
             <Plus size={16} aria-hidden />
             New DAG

@@ -65,8 +65,8 @@ export function useOpenExample(
           onClose={() => setChanged(undefined)}
           actions={
             <>
-              <Button onPress={() => void open(true)}>Restore</Button>
-              <Button variant="primary" onPress={() => void show(changed)}>
+              <Button onPress={() => open(true)}>Restore</Button>
+              <Button variant="primary" onPress={() => show(changed)}>
                 Open with the changes
               </Button>
             </>

@@ -31,7 +31,7 @@ export function TriedWait({ run, node }: { readonly run: RunState; readonly node
   return answerValuesOf(answer)
     .slice(0, ANSWERS_MAX)
     .map((value) => (
-      <Button key={String(value)} size="small" onPress={() => void proceed(value)}>
+      <Button key={String(value)} size="small" onPress={() => proceed(value)}>
         Try with {typeof value === 'string' ? value : value === true ? 'Yes' : 'No'}
       </Button>
     ));

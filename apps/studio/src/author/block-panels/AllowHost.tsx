@@ -16,7 +16,7 @@ export function AllowHost({ hosts }: { readonly hosts: readonly string[] }) {
   const host = listed && hosts.find((candidate) => !coversHost(listed, candidate));
   if (host === undefined) return null;
   const allow = (
-    <Button size="small" onPress={() => void allowHost(backend, host).then(setRefusal)}>
+    <Button size="small" onPress={() => allowHost(backend, host).then(setRefusal)}>
       Allow this host
     </Button>
   );

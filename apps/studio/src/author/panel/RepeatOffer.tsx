@@ -40,7 +40,7 @@ export function RepeatOffer({ backEdge }: { readonly backEdge: DagEdge }) {
         size="small"
         variant="primary"
         isDisabled={isRefusal(refusal ?? problem)}
-        onPress={() => void submit()}
+        onPress={() => submit()}
       >
         Repeat
       </Button>

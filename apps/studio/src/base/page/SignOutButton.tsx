@@ -17,7 +17,7 @@ export function SignOutButton() {
   }
   return (
     <>
-      <IconButton label="Sign out" onPress={() => void leave()}>
+      <IconButton label="Sign out" onPress={() => leave()}>
         <LogOut size={16} aria-hidden />
       </IconButton>
       <Dialog

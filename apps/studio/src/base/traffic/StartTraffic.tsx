@@ -37,7 +37,7 @@ export function StartTraffic({ dag, draft, isPrimary = true }: StartTrafficProps
         variant={isPrimary ? 'primary' : 'outline'}
         isPending={traffic?.dag === dag && traffic.status === 'sending'}
         data-testid="start-traffic"
-        onPress={() => void start()}
+        onPress={() => start()}
       >
         Send traffic
       </Button>

@@ -97,7 +97,7 @@ function PlanDialog(props: TrafficDialogProps & { readonly children?: ReactNode 
       actions={
         <>
           <Button onPress={onClose}>Close</Button>
-          <Button variant="primary" isDisabled={plan === undefined} onPress={() => void start()}>
+          <Button variant="primary" isDisabled={plan === undefined} onPress={() => start()}>
             Start
           </Button>
         </>

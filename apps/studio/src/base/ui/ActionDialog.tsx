@@ -40,7 +40,7 @@ export function ActionDialog(props: ActionDialogProps) {
       actions={
         <>
           <Button onPress={onClose}>{props.cancel ?? 'Cancel'}</Button>
-          <Button type="submit" form={form} variant={variant}>
+          <Button type="submit" form={form} variant={variant} isPending={isPending}>
             {action}
           </Button>
         </>

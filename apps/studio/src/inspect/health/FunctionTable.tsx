@@ -102,7 +102,11 @@ export function FunctionTable({
                 )}
                 {usage && <UsageCells row={usage.rows?.get(name)} />}
                 <td data-column="marks">
-                  <Marks row={row} runs={{ function: name, from: health.overview?.from }} />
+                  <Marks
+                    row={row}
+                    dags={health.overview?.dags}
+                    runs={{ function: name, from: health.overview?.from }}
+                  />
                 </td>
               </LinkedRow>
             );

@@ -6,7 +6,7 @@ import { Link } from 'wouter';
 import { runsAddress } from '../../base/address/addresses.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { HEALTH_SPAN } from '../../base/text/time-text.ts';
-import { callsOf, marksOf, openFailuresOf, unmarkedText } from './health.ts';
+import { callsOf, isUnread, marksOf, openFailuresOf, unmarkedText } from './health.ts';
 import styles from './Health.module.css';
 
 const [BARS, STEP, BAR, HEIGHT] = [30, 6, 4, 26];
@@ -55,15 +55,18 @@ interface MarksProps {
   readonly row: TrafficRow | undefined;
   /** The filters that find the row's runs. */
   readonly runs: Query;
+  /** The DAGs whose calls a function's row counts. */
+  readonly dags?: readonly TrafficRow[] | undefined;
   /** Stands in place of the words for a row without marks. */
   readonly children?: ReactNode;
 }
 
-export function Marks({ row, runs, children }: MarksProps) {
+export function Marks({ row, runs, dags = [], children }: MarksProps) {
   if (row === undefined) return null;
   const marks = marksOf(row);
   if (marks.length === 0) {
-    const words = callsOf(row) === 0 ? 'idle' : unmarkedText(row);
+    const idle = dags.some(isUnread) ? 'checking…' : 'idle';
+    const words = callsOf(row) === 0 ? idle : unmarkedText(row);
     return (
       <span className={styles['quiet']} title={callsOf(row) === 0 ? undefined : CHECKED}>
         {children ?? words}

@@ -14,6 +14,10 @@ export interface HealthMark {
 
 const isSampled = ({ runs, judged, untraced }: TrafficRow): boolean => judged < runs - untraced;
 
+/** Whether the server has yet to read the row's traced runs. Their marks and calls are then unknown. */
+export const isUnread = ({ runs, judged, untraced }: TrafficRow): boolean =>
+  judged === 0 && runs > untraced;
+
 /** The failed runs that nobody has retried or dismissed. */
 export const openFailuresOf = ({ failed, settled = 0 }: TrafficRow): number => failed - settled;
 
@@ -96,6 +100,7 @@ export function marksOf(row: TrafficRow): readonly HealthMark[] {
  * in DAGs are judged only with those DAGs.
  */
 export function unmarkedText(row: TrafficRow): string {
+  if (isUnread(row)) return 'checking…';
   const isJudged = row.judged === callsOf(row) && row.incomplete !== true;
   return isJudged ? 'none failed or marked' : 'none failed';
 }
@@ -154,7 +159,9 @@ export function headlineOf({ dags, functions, triggers }: TrafficOverview): Heal
   const refused = triggers.reduce((sum, row) => sum + refusedOf(row), 0);
   const verdict = rows.some(({ row }) => row.failed > 0)
     ? 'every failure is settled'
-    : 'none failed';
+    : rows.some(({ row }) => isUnread(row))
+      ? 'some are still being checked'
+      : 'none failed';
   const ran = runs === 0 ? `No run ${span}` : `${countText(runs, 'run')} ${span}, and ${verdict}`;
   const were = refused === 1 ? 'was' : 'were';
   return { text: refused === 0 ? ran : `${ran}. ${countText(refused, 'request')} ${were} refused` };

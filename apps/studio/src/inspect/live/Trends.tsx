@@ -10,8 +10,13 @@ import {
   linesOf,
   runsPerSecondOf,
   runsScaleOf,
+  xOf,
 } from './series-lines.ts';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useWorkerEnds, workerEndText } from '../../base/backend/worker-ends.ts';
 import styles from './Live.module.css';
+
+const RUNS = 'runs a second';
 
 interface TrendProps {
   readonly name: string;
@@ -26,6 +31,13 @@ interface TrendProps {
 function Trend({ name, figure, title, series, lines }: TrendProps) {
   const drawn = Object.entries(lines).flatMap(([part, paths]) => (paths ? { part, ...paths } : []));
   const gaps = gapsOf(series);
+  const now = nowOf(useBackend());
+  const ends = useWorkerEnds().flatMap((end) => {
+    const second = series.findLastIndex(({ at }) => Date.parse(at) <= Date.parse(end.at));
+    const isShown =
+      second >= 0 && Date.parse(end.at) - Date.parse(series[second]?.at ?? '') < 2_000;
+    return isShown ? { ...end, x: xOf(series, second) } : [];
+  });
   return (
     <div className={styles['trend']}>
       <p>
@@ -38,6 +50,11 @@ function Trend({ name, figure, title, series, lines }: TrendProps) {
           {gaps.map(({ from, to }) => (
             <rect key={from} x={from} width={to - from} height={1} />
           ))}
+          {ends.map((end) => (
+            <line key={`${end.id} ${end.at}`} x1={end.x} x2={end.x} y2={1} data-testid="worker-end">
+              <title>{workerEndText(end, now)}</title>
+            </line>
+          ))}
           {drawn.map(({ part, settled, provisional, area }, at) => (
             <g key={part} data-part={part}>
               {at === 0 && <path d={area} data-area />}
@@ -47,6 +64,9 @@ function Trend({ name, figure, title, series, lines }: TrendProps) {
           ))}
         </svg>
         <figcaption>
+          {name === RUNS && ends.length > 0 && (
+            <span data-part="failed">{ends.at(-1)?.id} ended</span>
+          )}
           {drawn.slice(1).map(({ part }) => (
             <span key={part} data-part={part}>
               {part}
@@ -70,7 +90,7 @@ export function Trends({ traffic }: { readonly traffic: DagTraffic }) {
   return (
     <section className={styles['trends']} aria-label="Over time">
       <Trend
-        name="runs a second"
+        name={RUNS}
         figure={<FigureLink figure={{ text: rateText(runsPerSecond), href: runsOf(traffic) }} />}
         title={`From 0 to ${rateText(scale)}, ${span}`}
         series={series}

@@ -17,7 +17,7 @@ export const hitShareOf = (second: Second): number | undefined => {
   return all === 0 ? undefined : hits / all;
 };
 
-const xOf = (series: readonly Second[], index: number): number =>
+export const xOf = (series: readonly Second[], index: number): number =>
   Math.min(1, Math.max(0, index / Math.max(1, series.length - 1)));
 
 /** A second without a value, or with a silent machine, interrupts the line. */

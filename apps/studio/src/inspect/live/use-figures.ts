@@ -73,7 +73,10 @@ export function useFigures(
   const all = useWatched(subject, { seconds });
   const lossOfAll = worstLossOf(all.traffic);
   const mayBeRepaired = lossOfAll !== undefined && all.traffic?.outdated !== undefined;
-  const { traffic: newest } = useWatched(subject, (isDraft || mayBeRepaired) && NEWEST);
+  const { traffic: newest, problem: ofNewest } = useWatched(
+    subject,
+    (isDraft || mayBeRepaired) && NEWEST,
+  );
   const drafted = useWatched(subject, draftId !== undefined && { ...LONGEST, draft: draftId });
   const shape = (all.traffic ?? all.problem) && shapeOf(all);
   // Events are paused, so the figures are the only sign that the DAG has changed.
@@ -95,6 +98,8 @@ export function useFigures(
   const trial = isTried ? { published: newest, draft: tried } : undefined;
   if (isTried && tried && (chosen === undefined ? isLater : chosen === 'draft'))
     return { problem: drafted.problem, traffic: { ...tried, of: 'draft' }, ...losses, trial };
+  // The loss may be that of an older version, so there is no verdict until the newest one's figures have come.
+  if (mayBeRepaired && (newest ?? ofNewest) === undefined) return { ...losses, trial };
   if (newest === undefined || !(isTried || mayBeRepaired)) {
     const lostBefore = lossOfAll === undefined ? all.lostMost : undefined;
     return {

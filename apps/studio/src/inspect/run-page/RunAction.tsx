@@ -107,7 +107,7 @@ function Retry({ page }: { readonly page: RunPage }) {
           size={hasBadInput ? 'small' : 'large'}
           isPending={isPending}
           needs="operate"
-          onPress={() => void press()}
+          onPress={() => press()}
         >
           {!hasBadInput && <RotateCw size={16} aria-hidden />}{' '}
           {record.isDryRun === true ? 'Dry run again' : 'Retry'}
@@ -203,7 +203,7 @@ function GroupLinks({
       )}
       {isDismissed && <span role="status">Dismissed: it is not in To do.</span>}
       {showsActions && (
-        <Button variant="link" needs="operate" onPress={() => void toggle()}>
+        <Button variant="link" needs="operate" onPress={() => toggle()}>
           {isDismissed ? 'Undo' : 'Dismiss'}
         </Button>
       )}

@@ -279,6 +279,12 @@ function Summary({ page }: Props) {
   const [wait, second] = status === 'suspended' ? (waits?.open ?? []) : [];
   const writes = effects && status !== 'succeeded' && !isOpen(status) && writesSentence(effects);
   const { handled } = flowSummaryOf(nodes);
+  const restart = useRun(
+    ({ records }) =>
+      records
+        .filter((one) => one.kind === 'invocation.started')
+        .findLast(({ attempt }) => attempt > 1)?.cause,
+  );
   const ended = (effects?.runs.length ?? 1) > 1 ? [] : (waits?.ended ?? []).slice(-ENDED_WAITS_MAX);
   const culprit = failure?.function === undefined || block !== undefined ? undefined : failed;
   return (
@@ -298,6 +304,7 @@ function Summary({ page }: Props) {
         </>
       )}
       {ended.map((one) => `${endedWaitText(one, now)}. `)}
+      {restart !== undefined && `It started again: ${restart.replace(/\.?$/u, '.')} `}
       {handled !== undefined && `${handled}. `}
       {idle.length > 0 && `${nodesText([...new Set(idle.map((id) => ownerOf(id)))])} did not run. `}
       {record.onHold === true && 'It continues only when the hold has ended. '}

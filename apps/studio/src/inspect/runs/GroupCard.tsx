@@ -162,7 +162,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
         variant={isPrimary ? 'primary' : 'outline'}
         needs="operate"
         isDisabled={count === 0 || isChecking}
-        onPress={() => void ask(action)}
+        onPress={() => ask(action)}
       >
         {icon}
         <span className="ellipsis">
@@ -211,7 +211,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
           <div className={styles['buttons']}>
             {isChecking && <span role="status">Checking…</span>}
             {dismissed.length > 1 && (
-              <Button onPress={() => void act({ type: 'undo' }, dismissed)}>
+              <Button onPress={() => act({ type: 'undo' }, dismissed)}>
                 Undo {countText(dismissed.length, 'dismissal')}
               </Button>
             )}
@@ -258,7 +258,7 @@ export function GroupCard({ group, startsExpanded, isNearTop, needsPerson }: Gro
               </Button>
             )}
             {unloaded > 0 && (
-              <Button variant="link" onPress={() => void list.load(MORE_RUNS)}>
+              <Button variant="link" onPress={() => list.load(MORE_RUNS)}>
                 {unloaded > MORE_RUNS
                   ? `Add ${MORE_RUNS} of the ${countText(unloaded, 'later run')}`
                   : `Add the ${countText(unloaded, 'later run')}`}

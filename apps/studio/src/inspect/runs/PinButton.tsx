@@ -28,7 +28,7 @@ export function PinButton({ run }: { readonly run: InvocationStatus }) {
         label="Pin: forget this run last"
         needs="operate"
         aria-pressed={isPinned}
-        onPress={() => void toggle()}
+        onPress={() => toggle()}
       >
         <Pin size={14} aria-hidden fill={isPinned ? 'currentColor' : 'none'} />
       </IconButton>

@@ -3,20 +3,22 @@
  * recovery.
  */
 import { killWorker } from '@stormglass/client';
-import type { Problem } from '@stormglass/contract';
 import { Skull } from 'lucide-react';
 import { type MouseEvent, useState } from 'react';
 import { Link, useLocation } from 'wouter';
 import { workerAddress } from '../../base/address/addresses.ts';
-import { useBackend } from '../../base/backend/backend.ts';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useHasRole } from '../../base/backend/use-rights.ts';
-import { Button, IconButton } from '../../base/ui/Button.tsx';
-import { Dialog } from '../../base/ui/Dialog.tsx';
+import { IconButton } from '../../base/ui/Button.tsx';
+import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { bytesText, countText, durationText } from '../../base/text/format-amount.ts';
-import { ProblemNote } from '../../base/run/result/ProblemNote.tsx';
 import { executorWords } from './executor-words.ts';
 import type { ExecutorRow, WorkerRow } from './worker-rows.ts';
+import { useWorkerEnds, workerEndText } from '../../base/backend/worker-ends.ts';
 import styles from './Cluster.module.css';
+
+/** For this long a card says that its worker has ended. */
+const REPLACED_MS = 600_000;
 
 interface WorkerCardProps {
   readonly worker: WorkerRow;
@@ -27,6 +29,8 @@ export function WorkerCard({ worker, canKill }: WorkerCardProps) {
   const { id, state, executors, keys, bytes, hitRate, reads } = worker;
   const mayKill = useHasRole('present');
   const [isAsking, setIsAsking] = useState(false);
+  const end = useWorkerEnds().findLast((one) => one.id === id);
+  const now = nowOf(useBackend());
   const [, navigate] = useLocation();
   function open({ target, currentTarget }: MouseEvent) {
     // React also bubbles the clicks of the dialog, which is not inside the card.
@@ -54,6 +58,11 @@ export function WorkerCard({ worker, canKill }: WorkerCardProps) {
         {id}
       </Link>
       {state !== 'running' && <span className={styles['state']}>{state}</span>}
+      {end && state === 'running' && now.getTime() - Date.parse(end.at) < REPLACED_MS && (
+        <span className={styles['state']} title={workerEndText(end, now)}>
+          replaced
+        </span>
+      )}
       {worker.isStuck && state === 'running' && (
         <span
           className={styles['state']}
@@ -88,13 +97,7 @@ export function WorkerCard({ worker, canKill }: WorkerCardProps) {
           <Skull size={14} aria-hidden />
         </IconButton>
       )}
-      <KillDialog
-        worker={id}
-        isOpen={isAsking}
-        onClose={() => {
-          setIsAsking(false);
-        }}
-      />
+      {isAsking && <KillDialog worker={id} onClose={() => setIsAsking(false)} />}
     </div>
   );
 }
@@ -121,49 +124,32 @@ function ExecutorMark({ executor }: { readonly executor: ExecutorRow }) {
   );
 }
 
-interface KillDialogProps {
+function KillDialog({
+  worker,
+  onClose,
+}: {
   readonly worker: string;
-  readonly isOpen: boolean;
   readonly onClose: () => void;
-}
-
-function KillDialog({ worker, isOpen, onClose }: KillDialogProps) {
+}) {
   const backend = useBackend();
-  const [problem, setProblem] = useState<Problem | undefined>();
   const kill = async () => {
     const response = await killWorker(backend, worker);
-    setProblem(response.ok ? undefined : response.problem);
-    if (response.ok) onClose();
+    return response.ok ? undefined : response.problem.detail;
   };
   return (
-    <Dialog
+    <ActionDialog
       title={`Kill worker ${worker}?`}
-      isOpen={isOpen}
-      onClose={() => {
-        setProblem(undefined);
-        onClose();
-      }}
-      actions={
-        <>
-          <Button onPress={onClose}>Keep it</Button>
-          <Button
-            variant="danger"
-            data-testid="confirm-kill"
-            onPress={() => {
-              void kill();
-            }}
-          >
-            Kill {worker}
-          </Button>
-        </>
-      }
+      action={`Kill ${worker}`}
+      cancel="Keep it"
+      variant="danger"
+      perform={kill}
+      onClose={onClose}
     >
       <p>
         Its process ends immediately, with its cache and the functions that run on it. The server
         starts a new one, and runs that were affected start another attempt. Nothing that was
         acknowledged is lost.
       </p>
-      {problem !== undefined && <ProblemNote problem={problem} />}
-    </Dialog>
+    </ActionDialog>
   );
 }

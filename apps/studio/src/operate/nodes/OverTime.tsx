@@ -1,5 +1,5 @@
 /** The past of the machines: their lanes, and the list of what happened. */
-import type { ClusterHistory, ClusterStatus, Outage } from '@stormglass/contract';
+import type { ClusterChange, ClusterHistory, ClusterStatus, Outage } from '@stormglass/contract';
 import { costText, NO_COST, periodAround, silenceOf, takeOverText } from '../dashboard/outages.ts';
 import { steadyPeriodOf } from '../dashboard/time-axis.ts';
 import { useSpan } from '../dashboard/use-span.tsx';
@@ -11,12 +11,17 @@ import {
   latestChangeText,
 } from './machine-events.ts';
 import { Lanes } from './Lanes.tsx';
+import { isWorkerEnd } from '../../base/backend/worker-ends.ts';
+import { RestartedRuns } from '../cluster/RestartedRuns.tsx';
 import dashboard from '../dashboard/Dashboard.module.css';
 import page from '../../base/page/Page.module.css';
 import styles from './Nodes.module.css';
 
 /** Room before the first event, so that its lane is seen to lead up to it. */
 const LEAD_IN_MS = 10_000;
+
+/** Each one searches the runs. */
+const WORKER_ENDS_MAX = 20;
 
 interface OverTimeProps {
   readonly status: ClusterStatus;
@@ -46,6 +51,9 @@ export function OverTime({ status, history, events, recentOutage, nowMs }: OverT
     history.outages.filter((outage) => silenceOf(outage, nowMs).toMs >= fromMs);
   const listedFromMs = Math.min(span.fromMs, period.fromMs);
   const listed = events.filter(({ atMs }) => atMs >= listedFromMs);
+  const ends = history.changes.filter(
+    (one) => isWorkerEnd(one) && Date.parse(one.at) >= listedFromMs,
+  );
   const outages = outagesSince(period.fromMs);
   const members = (status.machines ?? [])
     .filter(({ state }) => state !== 'joining')
@@ -72,19 +80,31 @@ export function OverTime({ status, history, events, recentOutage, nowMs }: OverT
           </p>
         )}
       </section>
-      <WhatHappened events={listed} outages={outagesSince(listedFromMs)} nowMs={nowMs} />
+      <WhatHappened
+        ends={ends.slice(-WORKER_ENDS_MAX)}
+        events={listed}
+        outages={outagesSince(listedFromMs)}
+        nowMs={nowMs}
+      />
     </div>
   );
 }
 
 interface WhatHappenedProps {
+  readonly ends: readonly ClusterChange[];
   readonly events: readonly MachineEvent[];
   readonly outages: readonly Outage[];
   readonly nowMs: number;
 }
 
-function WhatHappened({ events, outages, nowMs }: WhatHappenedProps) {
+function WhatHappened({ ends, events, outages, nowMs }: WhatHappenedProps) {
   const entries = [
+    ...ends.map((end) => ({
+      id: `${end.id} ${end.at}`,
+      atMs: Date.parse(end.at),
+      title: `${end.id} ended and was replaced`,
+      details: <RestartedRuns end={end} />,
+    })),
     ...events.map((event) => ({
       id: event.id,
       atMs: event.atMs,
@@ -104,7 +124,9 @@ function WhatHappened({ events, outages, nowMs }: WhatHappenedProps) {
     <section className={dashboard['panel']} aria-label="What happened">
       <h3 className={page['heading']}>What happened</h3>
       {entries.length === 0 ? (
-        <p className={page['quiet']}>In this time no machine joined or left, and nothing moved.</p>
+        <p className={page['quiet']}>
+          In this time no machine joined or left, no worker ended, and nothing moved.
+        </p>
       ) : (
         <ol
           className={`${dashboard['entries']} ${styles['events']}`}

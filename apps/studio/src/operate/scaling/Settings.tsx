@@ -47,7 +47,7 @@ export function Settings({ settings, isSingle }: SettingsProps) {
       <div className={page['line']}>
         <Button onPress={() => setForm(formOf(settings))}>Change…</Button>
         {(!isSingle || isPaused) && (
-          <Button onPress={() => void save({ isPaused: !isPaused }).then(setRefusal)}>
+          <Button onPress={() => save({ isPaused: !isPaused }).then(setRefusal)}>
             {isPaused ? 'Resume scaling' : 'Pause scaling'}
           </Button>
         )}

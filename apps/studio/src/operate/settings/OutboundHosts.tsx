@@ -82,7 +82,7 @@ export function OutboundHosts({ own, ofClass, problem }: OutboundHostsProps) {
         {isOwner && (
           <IconButton
             label={`Remove ${host}`}
-            onPress={() => void editHosts((hosts) => hosts.filter((other) => other !== host))}
+            onPress={() => editHosts((hosts) => hosts.filter((other) => other !== host))}
           >
             <X size={14} aria-hidden />
           </IconButton>

@@ -19,6 +19,7 @@ import { Select } from '../../base/ui/Select.tsx';
 import { CreatedSecret } from './CreatedSecret.tsx';
 import { Section } from './Section.tsx';
 import { useChange } from './use-change.ts';
+import { useAuth } from '../../base/backend/use-rights.ts';
 import styles from './Settings.module.css';
 
 const DAY_MS = 24 * 3_600_000;
@@ -95,6 +96,8 @@ export function Tokens() {
   const backend = useBackend();
   const change = useChange();
   const { value: tokens, problem } = useRequest(['tokens'], () => listTokens(backend));
+  // Only a server with a token has sign-ins that end.
+  const hasToken = useAuth(({ person }) => typeof person?.until === 'string');
   const [isAdding, setAdding] = useState(false);
   const [created, setCreated] = useState<TokenCreated>();
   const [deleting, setDeleting] = useState<string>();
@@ -119,9 +122,9 @@ export function Tokens() {
         rows={rows}
         empty="No named tokens yet."
         footer={
-          <Button data-testid="new-token" onPress={() => setAdding(true)}>
+          <Button data-testid="new-token" isDisabled={!hasToken} onPress={() => setAdding(true)}>
             <Plus size={16} aria-hidden />
-            New token
+            {hasToken ? 'New token' : 'For tokens, start the server with STORMGLASS_TOKEN'}
           </Button>
         }
       />

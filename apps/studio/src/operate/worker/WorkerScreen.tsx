@@ -10,6 +10,9 @@ import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { bytesText, countText } from '../../base/text/format-amount.ts';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { CachedKeys } from './CachedKeys.tsx';
+import { nowOf, useBackend } from '../../base/backend/backend.ts';
+import { useWorkerEnds, workerEndText } from '../../base/backend/worker-ends.ts';
+import { RestartedRuns } from '../cluster/RestartedRuns.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Worker.module.css';
 
@@ -57,6 +60,8 @@ function Facts({ worker }: { readonly worker: WorkerRow }) {
 export function WorkerScreen({ id }: { readonly id: WorkerId }) {
   const { status, problem, isLive, workers } = useWorkers();
   const worker = workers.find((candidate) => candidate.id === id);
+  const end = useWorkerEnds().findLast((one) => one.id === id);
+  const now = nowOf(useBackend());
   const state = worker?.isStuck === true && worker.state === 'running' ? 'stuck' : worker?.state;
   return (
     <Page title={`Worker ${id}`} section="Cluster">
@@ -87,6 +92,11 @@ export function WorkerScreen({ id }: { readonly id: WorkerId }) {
         <Notice tone="warning">The connection is lost, so this page may be out of date.</Notice>
       )}
       {problem !== undefined && <RetryNotice problem={problem} />}
+      {end && (
+        <Notice tone="info">
+          {workerEndText(end, now)}. <RestartedRuns end={end} />
+        </Notice>
+      )}
       {status !== undefined && worker === undefined && (
         <p role="status" className={page['empty']}>
           No worker {id} is running. A worker that has left took its cache with it.{' '}

@@ -79,11 +79,7 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
           {run !== undefined && given !== undefined && (
             <>
               <Button onPress={() => edit(run)}>Edit first</Button>
-              <Button
-                variant="primary"
-                isPending={isStarting}
-                onPress={() => void start(run, given)}
-              >
+              <Button variant="primary" isPending={isStarting} onPress={() => start(run, given)}>
                 Start run
               </Button>
             </>

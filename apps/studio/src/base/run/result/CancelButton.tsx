@@ -32,7 +32,7 @@ export function CancelButton({ invocation, look }: CancelButtonProps) {
         size={look === 'large' ? look : 'small'}
         needs="operate"
         data-testid="cancel"
-        onPress={() => void cancel()}
+        onPress={() => cancel()}
       >
         {look !== 'link' && <Square size={10} aria-hidden />}
         {look === 'link' ? 'Cancel the run' : 'Cancel'}

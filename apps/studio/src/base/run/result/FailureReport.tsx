@@ -90,8 +90,12 @@ interface SourceLinesProps {
 /** The lines around the failure, from the version of the source that ran. */
 function SourceLines({ name, file, line, column }: SourceLinesProps) {
   const backend = useBackend();
-  const invocation = useRun((run) => run.invocation) ?? '';
-  const program = useRequest(['program', invocation], () => getProgram(backend, invocation)).value;
+  const invocation = useRun((run) => run.invocation);
+  const program = useRequest(['program', invocation], async () =>
+    invocation === undefined
+      ? ({ ok: true, value: null } as const)
+      : getProgram(backend, invocation),
+  ).value;
   const detail = program?.functions.find((ran) => ran.name === name);
   const text = file === undefined ? detail?.source : detail?.files?.[file];
   const lines = text === undefined ? [] : sourceExcerpt(text, line, column);
