@@ -100,14 +100,16 @@ inRoom(
     const headlines: string[] = [];
     await playLecture(eva, async (item, due) => {
       if (item === QUESTION && due === 'Reveal') {
-        // The phones get the presenter's place after the open question, as on a slow network.
-        await expect(phones[0]!.getByRole('radio')).toHaveCount(4);
-        await eva.keyboard.press('u');
-        await expect(phones[0]!.getByRole('radio')).toHaveCount(0);
-        await eva.keyboard.press('ArrowLeft');
+        await phones[0]!.getByRole('radio').nth(1).click();
+        await eva.reload();
+        await expect(eva.getByRole('main')).toContainText(/1 of 3 (?:answers|have voted)/u);
       }
       if (due === 'Reveal') {
-        for (const phone of phones) await phone.getByRole('radio').nth(1).click();
+        for (const phone of phones) {
+          await phone.setViewportSize({ width: 360, height: 640 });
+          await expect(phone.getByRole('radio').first()).toBeInViewport();
+          await phone.getByRole('radio').nth(1).click();
+        }
         await expect(eva.getByRole('main')).toContainText(/3 of 3 (?:answers|have voted)/u);
         await expectReadable(eva);
       }
@@ -115,6 +117,8 @@ inRoom(
         await expect(eva.getByLabel('Answers').getByRole('listitem').nth(1)).toHaveText(
           /Repeatable read 3/u,
         );
+      if (item === QUESTION && due === 'Continue')
+        await expect(phones[0]!.locator('[data-look=right]')).toBeVisible();
       if (item === LAB)
         for (const phone of phones) await expect(heading(phone)).toContainText('The search finds');
       if (item !== ROUND || due !== 'Continue') return;

@@ -67,7 +67,7 @@ inRoom(
     await expect(footer(eva)).toContainText('2 of 2');
     await press(eva, 'h c Escape r');
     await expect(answers(eva)).toContainText(['0 was 0', '1 was 2', '2 was 0']);
-    await expect(eva.getByRole('heading', { name: 'Why so many chose answer 2' })).toBeVisible();
+    await expect(eva.getByRole('heading', { name: /^Why answer \d is right$/u })).toBeVisible();
     await expect(lastRead(tern)).toContainText('baby');
     await expectAccessible(eva, 'the reveal');
     await press(eva, 'l');

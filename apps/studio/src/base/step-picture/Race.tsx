@@ -65,11 +65,15 @@ export function UpdateCards({ updates, hasBadges, hidesReads }: UpdateCardsProps
         worker={update.worker ?? 'a worker'}
         anchor={`${at}`}
         rows={[
-          { label: 'put', value: update.wrote, version: second ? undefined : writeOf(update) },
+          {
+            label: hasBadges && second ? `${update.name} put` : 'put',
+            value: update.wrote,
+            version: second ? undefined : writeOf(update),
+          },
           ...(hidesReads ? [] : [{ label: 'got', value: update.read }]),
         ]}
       >
-        {hasBadges && <RunBadge index={at} name={update.name} />}
+        {hasBadges && second === undefined && <RunBadge index={at} name={update.name} />}
       </CacheCard>
     </Fragment>
   ));
@@ -87,12 +91,23 @@ interface StacksProps {
   readonly stacks: readonly Stack[];
   readonly chosen: string | undefined;
   readonly onChoose: (id: string) => void;
-  /** Those whose stacks had no room. They stand in one list, so that everybody finds their name. */
+  /** Those whose stacks had no room. They stand in one line. */
   readonly rest?: Stack['members'] | undefined;
 }
 
 /** The names of a column. A larger stack gets wider. */
 const COLUMN_NAMES = 3;
+const COLUMNS_MAX = 7;
+const REST_MAX = 7;
+
+/** The last place counts those without room. */
+const within = (members: Stack['members'], places: number): Stack['members'] =>
+  members.length <= places
+    ? members
+    : [
+        ...members.slice(0, places - 1),
+        { name: `${members.length - places + 1} more`, status: '' },
+      ];
 
 const Members = ({ members, isLow }: Pick<Stack, 'members'> & { readonly isLow: boolean }) =>
   members.map(({ name, status }, at) => (
@@ -111,10 +126,15 @@ const Members = ({ members, isLow }: Pick<Stack, 'members'> & { readonly isLow: 
 /** For the store's floor. A stack's anchor is `stack-<id>`. */
 export function Stacks({ stacks, chosen, onChoose, rest = [] }: StacksProps) {
   const isLow = stacks.length > 6 && stacks.every(({ members }) => members.length === 1);
+  // The line of the rest takes the room of one row.
+  const rows = COLUMN_NAMES - (rest.length > 0 ? 1 : 0);
   return (
     <ol aria-label="Stacks" className={styles['stacks']} data-low={isLow || undefined}>
       {stacks.map(({ id, from, to, members }) => {
-        const columns = Math.max(1, Math.ceil((members.length - 1) / COLUMN_NAMES));
+        const columns = Math.min(
+          COLUMNS_MAX,
+          Math.max(1, Math.ceil((members.length - 1) / COLUMN_NAMES)),
+        );
         return (
           <li
             key={id}
@@ -132,7 +152,7 @@ export function Stacks({ stacks, chosen, onChoose, rest = [] }: StacksProps) {
               <b>{to}</b>
             </button>
             <ul style={{ gridTemplateColumns: `repeat(${columns}, auto)` }}>
-              <Members members={members} isLow={isLow} />
+              <Members members={within(members, 1 + columns * rows)} isLow={isLow} />
             </ul>
           </li>
         );
@@ -140,7 +160,7 @@ export function Stacks({ stacks, chosen, onChoose, rest = [] }: StacksProps) {
       {rest.length > 0 && (
         <li data-rest>
           <ul aria-label="In other stacks">
-            <Members members={rest} isLow />
+            <Members members={within(rest, REST_MAX)} isLow />
           </ul>
         </li>
       )}

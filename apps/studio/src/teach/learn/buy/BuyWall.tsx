@@ -1,7 +1,7 @@
 /** A round on the projector: whose update was lost, and why. The followers' phones show Buy meanwhile. */
 import type { RoundState, ShopRepairs } from '@stormglass/contract';
 import { QrCode, X } from 'lucide-react';
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { withBase } from '../../../base/address/base-path.ts';
 import { lead, stopLeading } from '../../../base/class/class-actions.ts';
 import {
@@ -19,12 +19,12 @@ import { useKeys } from '../present/use-keys.ts';
 import { Repairs } from './Repairs.tsx';
 import { type Headline, headlineOf, remarksOn, TITLE } from './round-words.ts';
 import { RoundPicture } from './RoundPicture.tsx';
-import { comparedIn, stacksOf } from './stack-layout.ts';
+import { comparedIn, leadingOf, stacksOf } from './stack-layout.ts';
 import { useReplay } from './use-replay.ts';
 import { useRoundActions } from './use-round-actions.ts';
 import { useInLecture } from '../present/in-lecture.ts';
 import { LectureControls } from './LectureControls.tsx';
-import { nameOf } from './updates.ts';
+import { nameOf, withShortNames } from './updates.ts';
 import frame from '../present/Presenter.module.css';
 import styles from './Buy.module.css';
 
@@ -141,14 +141,12 @@ interface RoundProps {
   readonly before: RoundState | undefined;
 }
 
-function Round({ round, before }: RoundProps) {
+function Round({ round: whole, before }: RoundProps) {
+  const round = useMemo(() => ({ ...whole, taps: withShortNames(whole.taps ?? []) }), [whole]);
   const [chosenId, choose] = useState<string>();
   const { shown, moving } = useReplay(round);
   const stacks = stacksOf(shown.taps ?? []);
-  const chosen =
-    stacks.find(({ id }) => id === chosenId) ??
-    stacks.findLast(({ kind }) => kind === 'read') ??
-    stacks[0];
+  const chosen = stacks.find(({ id }) => id === chosenId) ?? leadingOf(stacks);
   const lecture = useInLecture();
   const why = useRef<HTMLAnchorElement>(null);
   useKeys(lecture?.notes, (key) => {

@@ -56,14 +56,7 @@ export function RoundPicture({
     <div className={styles['round']}>
       <Floors
         className={styles['picture']}
-        pipes={pair.flatMap((tap, at) => [
-          { from: 'code', to: `cache-${at}` },
-          {
-            from: `cache-${at}`,
-            to: `stack-${chosen?.id}`,
-            kind: tap.status === 'lost' ? ('lost' as const) : undefined,
-          },
-        ])}
+        pipes={pair.map((_, at) => ({ from: 'code', to: `cache-${at}` }))}
         caches={
           <div className={styles['caches']} data-anchor="caches">
             {pair.length > 0 ? (

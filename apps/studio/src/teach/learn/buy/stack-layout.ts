@@ -33,13 +33,19 @@ export function stacksOf(taps: readonly Tap[]): readonly Stack[] {
   }));
 }
 
+/** The newest stack with a lost update, since the headline is about those. Otherwise the newest one. */
+export const leadingOf = (stacks: readonly Stack[]): Stack | undefined =>
+  stacks.findLast(({ taps }) => taps.some(({ status }) => status === 'lost')) ??
+  stacks.findLast(({ kind }) => kind === 'read') ??
+  stacks[0];
+
 /** The columns of names that the store's floor has, with the lost names in one of them. */
-const COLUMNS = 10;
+const COLUMNS = 7;
 const COLUMN_NAMES = 3;
 /** A stack's heading is wider than one column. */
 const STACK_COLUMNS_MIN = 1.6;
 /** Lone taps stand in two rows. */
-const LONE_MAX = 14;
+const LONE_MAX = 12;
 
 /** The newest stacks that fit, with the chosen one. */
 export function fittingOf(stacks: readonly Stack[], chosen: Stack | undefined): readonly Stack[] {

@@ -8,6 +8,7 @@ import { RouteLink } from '../Frame.tsx';
 import { refreshLectures } from '../state/library.ts';
 import { showNotice } from '../state/notice.ts';
 import { Rail } from './Rail.tsx';
+import { leftItemOf } from './clock.ts';
 import styles from './Lecture.module.css';
 
 export function LectureCard({ lecture }: { readonly lecture: LectureSummary }) {
@@ -47,6 +48,15 @@ export function LectureCard({ lecture }: { readonly lecture: LectureSummary }) {
         <TouchButton variant="plain" onClick={() => void save()}>
           {isBuiltIn ? 'Make your own' : 'Save as a file'}
         </TouchButton>
+        {leftItemOf(id) > 1 && (
+          <RouteLink
+            to={{ id, item: leftItemOf(id) }}
+            place={{ step: 0 }}
+            {...buttonLook('outline')}
+          >
+            Resume
+          </RouteLink>
+        )}
         <RouteLink to={{ id, item: 1 }} place={{ step: 0 }} {...buttonLook('primary')}>
           <Play size={15} aria-hidden /> Present
         </RouteLink>

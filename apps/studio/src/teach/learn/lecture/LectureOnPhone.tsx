@@ -4,6 +4,11 @@ import { Frame, RouteLink } from '../Frame.tsx';
 import { Prose } from '../prose/Prose.tsx';
 import { usePlace } from '../state/place-store.ts';
 import { SlidePicture } from './SlidePicture.tsx';
+import { answer } from '../../../base/class/class-actions.ts';
+import { useClass } from '../../../base/class/class-store.ts';
+import { Answers } from '../player/Answers.tsx';
+import { ledView, voteAt } from '../player/question-view.ts';
+import { voteIdOf } from './outline.ts';
 import styles from './Lecture.module.css';
 
 export function LectureOnPhone({
@@ -16,13 +21,27 @@ export function LectureOnPhone({
   const item = lecture.items[number - 1];
   const { step } = usePlace();
   const slide = item?.slides[step - 1];
+  const state = useClass((all) => all);
+  const view = ledView(voteAt(state, voteIdOf(lecture, number), step), state.mine);
   return (
     <Frame title={lecture.title}>
       <main className={styles['phone']} lang={lecture.language}>
         <h1>{item?.title ?? 'That was the lecture'}</h1>
         {slide && <Prose prose={slide.prose} />}
         {slide?.picture && (
-          <SlidePicture slide={slide} isAnswerHidden={slide.answers !== undefined} isOnPhone />
+          <SlidePicture
+            slide={slide}
+            isAnswerHidden={slide.answers !== undefined && view.status !== 'revealed'}
+            isOnPhone
+          />
+        )}
+        {slide?.answers && (
+          <Answers
+            label={item?.title ?? ''}
+            answers={slide.answers}
+            view={view}
+            onChoose={answer}
+          />
         )}
         {item && !slide && (
           <p lang="en">

@@ -1,12 +1,6 @@
 /** A lecture on a projector: it hands each item to the screen that plays it. */
 import type { ExampleInstalled } from '@stormglass/contract';
-import {
-  type Lecture,
-  type LectureItem,
-  type Lesson,
-  type LessonLink,
-  plainText,
-} from '@stormglass/lessons';
+import type { Lecture, LectureItem, Lesson, LessonLink } from '@stormglass/lessons';
 import {
   useCallback,
   useEffect,
@@ -25,15 +19,14 @@ import { BuyWall } from '../buy/BuyWall.tsx';
 import { isPacked } from '../page-parts.ts';
 import { type InLecture, LectureContext } from '../present/in-lecture.ts';
 import { placeIn } from '../present/presentation.ts';
-import { askedTextOf } from '../present/slide-words.ts';
 import { Presenter } from '../present/Presenter.tsx';
-import { openNewVote, useQuestionOnPhones, watchVotes } from '../present/votes.ts';
+import { openNewVote, watchVotes } from '../present/votes.ts';
 import { Prose } from '../prose/Prose.tsx';
 import { goTo, placeStore, usePlace } from '../state/place-store.ts';
 import { navigate } from '../state/route.ts';
 import { useLesson } from '../state/use-lesson.ts';
-import { forgetClock, hasBegun, restartClock } from './clock.ts';
-import { linkOf, playableFrom, startMinuteOf, stepsOf } from './outline.ts';
+import { forgetClock, hasBegun, rememberItem, restartClock } from './clock.ts';
+import { linkOf, playableFrom, startMinuteOf, stepsOf, voteIdOf } from './outline.ts';
 import { OwnSlide } from './OwnSlide.tsx';
 import { askForTraffic, leaveFor, studioQuery, takeAskedTraffic } from './to-studio.ts';
 import { useLectureAround } from './use-lecture-around.tsx';
@@ -66,16 +59,11 @@ function Text({ item, ...props }: ItemProps & { readonly item: LectureItem }) {
   const { prose = [], answers } = item.slides[step - 1] ?? {};
   useLeadAt(props, step);
   useLayoutEffect(() => goTo({ step }), [step]);
-  const asked = answers && {
-    text: askedTextOf(item.title, prose),
-    answers: answers.map(({ text }) => plainText(text).slice(0, 300)),
-  };
-  const subject = { lesson: `${lecture.id} ${number}`, step, asked };
+  const subject = { lesson: voteIdOf(lecture, number), step };
   useLayoutEffect(() => {
-    if (isReachedForward.current && asked) openNewVote(subject);
+    if (isReachedForward.current && answers) openNewVote(subject);
     isReachedForward.current = false;
   });
-  useQuestionOnPhones(subject);
   const move = (direction: 1 | -1) => {
     isReachedForward.current = direction > 0;
     const to = placeStore.getState().step + direction;
@@ -262,9 +250,10 @@ export function LecturePresenter({
   const onLeave = useMemo(
     () => () => {
       forgetClock(id);
+      if (number <= items.length) rememberItem(id, number);
       navigate(isPacked ? { id, item: 1 } : {}, { step: 1 });
     },
-    [id],
+    [id, number, items.length],
   );
   usePageTitle(lecture.title);
   useEffect(() => stopLeading, []);

@@ -92,7 +92,7 @@ export function OwnSlide(props: OwnSlideProps) {
             <div className={frame['words']}>
               <div>
                 {question && !isAsking ? (
-                  <Explanation answers={question.answers} vote={vote} />
+                  <Explanation answers={question.answers} />
                 ) : (
                   props.children
                 )}
@@ -108,7 +108,7 @@ export function OwnSlide(props: OwnSlideProps) {
           >
             <h1>{props.title}</h1>
             <div>{props.children}</div>
-            {question && !isAsking && <Explanation answers={question.answers} vote={vote} />}
+            {question && !isAsking && <Explanation answers={question.answers} />}
             {question && (
               <Ballot answers={question.answers} vote={vote} isCounting={mode === 'hands'} />
             )}

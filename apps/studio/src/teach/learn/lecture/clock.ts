@@ -1,4 +1,4 @@
-/** When this tab began a lecture. It outlasts a reload, and the way to the Lab and back. */
+/** When this tab began a lecture, and where it left it. Both outlast a reload, and the way to the Lab and back. */
 import { tabStorage } from '../../../base/storage/safe-storage.ts';
 
 const nameOf = (id: string): string => `stormglass.lecture-start.${id}`;
@@ -6,7 +6,16 @@ const nameOf = (id: string): string => `stormglass.lecture-start.${id}`;
 export const restartClock = (id: string, atMinute = 0): void =>
   void tabStorage.setItem(nameOf(id), String(Date.now() - atMinute * 60_000));
 
-export const forgetClock = (id: string): void => tabStorage.removeItem(nameOf(id));
+export const rememberItem = (id: string, item: number): void =>
+  void tabStorage.setItem(`${nameOf(id)}.item`, String(item));
+
+/** The item at which the lecture was left before its end, or else 0. */
+export const leftItemOf = (id: string): number => Number(tabStorage.getItem(`${nameOf(id)}.item`));
+
+export function forgetClock(id: string): void {
+  tabStorage.removeItem(nameOf(id));
+  tabStorage.removeItem(`${nameOf(id)}.item`);
+}
 
 export const hasBegun = (id: string): boolean => tabStorage.getItem(nameOf(id)) !== null;
 

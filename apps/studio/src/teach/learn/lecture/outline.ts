@@ -64,3 +64,6 @@ export function paceOf(lecture: Lecture, number: number, elapsedMinutes: number)
   if (elapsedMinutes > to + 0.5) return `${Math.round(elapsedMinutes - to)} min late`;
   return elapsedMinutes < from - 0.5 ? `${Math.round(from - elapsedMinutes)} min early` : 'on time';
 }
+
+/** A slide's question is voted on like a step of a lesson with this id. */
+export const voteIdOf = ({ id }: Lecture, item: number): string => `${id} ${item}`;

@@ -31,7 +31,12 @@ export function Answers({ label, answers, view, onChoose }: AnswersProps) {
   }, [isRevealed, group]);
   const mayChoose = status === 'alone' || status === 'open';
   return (
-    <AnswerGroup groupRef={group} label={label} mayChoose={mayChoose} className={styles['cards']}>
+    <AnswerGroup
+      groupRef={group}
+      label={label}
+      mayChoose={mayChoose}
+      className={`${styles['cards']} ${status === 'open' || status === 'closed' ? styles['docked'] : ''}`}
+    >
       {answers.map(({ text, isRight, why }, index) => {
         const isMine = index === mine;
         const look = !isRevealed ? isMine && 'chosen' : isRight ? 'right' : isMine && 'mistaken';

@@ -12,6 +12,13 @@ export interface QuestionView extends AnsweredQuestion {
 export const voteAt = ({ question }: ClassState, lessonId: string, step: number) =>
   question?.lesson === lessonId && question.step === step ? question : undefined;
 
+/** The view of a vote that the presenter alone decides. */
+export function ledView(vote: ClassState['question'], mine: number | undefined): QuestionView {
+  if (vote === undefined) return { status: 'ready' };
+  if (vote.status !== 'shown') return { status: vote.status, mine };
+  return { status: 'revealed', isShown: true, mine, counts: vote.counts, before: vote.before };
+}
+
 /** The view without a presenter. The answer to a vote stays hidden until the student asks for it. */
 function unledView(
   state: ClassState,
@@ -35,9 +42,7 @@ export function questionView(
 ): QuestionView {
   const vote = voteAt(state, lessonId, step);
   const mine = (vote && state.mine) ?? kept.mine;
-  if (vote?.status === 'shown') {
-    return { status: 'revealed', isShown: true, mine, counts: vote.counts, before: vote.before };
-  }
+  if (vote?.status === 'shown') return ledView(vote, mine);
   const isAnswered = mine !== undefined || kept.isShown === true;
   const alone = unledView(state, vote, { ...kept, mine });
   const { lead } = state;
@@ -52,6 +57,6 @@ export function questionView(
   if (ledStep > step || (led === undefined && hasPresenter(state))) return alone;
   if (ledStep === step && (led?.show === 'reveal' || led?.show === 'cut'))
     return { ...kept, mine, status: 'revealed', isShown: true };
-  if (vote !== undefined) return { status: 'closed', mine: state.mine };
+  if (vote !== undefined) return ledView(vote, state.mine);
   return led === undefined || (state.isAside && isAnswered) ? alone : { status: 'ready' };
 }

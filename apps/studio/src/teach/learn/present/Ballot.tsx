@@ -56,22 +56,15 @@ export function Ballot({ answers, vote, isCounting, isInFooter }: BallotProps) {
   );
 }
 
-/** After the reveal: the reason of the wrong answer that most have chosen, or else of the right one. */
-export function Explanation({ answers, vote }: Omit<BallotProps, 'isCounting'>) {
-  const tallied = talliesOf(answers, vote);
-  const [tempting] = tallied
-    .filter(({ isRight, count }) => !isRight && count > 0)
-    .toSorted((a, b) => b.count - a.count);
-  const explained = tempting ?? tallied.find(({ isRight }) => isRight);
+/** After the reveal: the reason of the right answer. The phones also have those of the others. */
+export function Explanation({ answers }: Pick<BallotProps, 'answers'>) {
+  const at = answers.findIndex(({ isRight }) => isRight);
+  const right = answers[at];
   return (
-    explained && (
+    right && (
       <div className={styles['why']}>
-        <h2>
-          {tempting
-            ? `Why so many chose answer ${explained.number}`
-            : `Why answer ${explained.number} is right`}
-        </h2>
-        <Phrase prose={explained.why} />
+        <h2>Why answer {numberOf(at)} is right</h2>
+        <Phrase prose={right.why} />
       </div>
     )
   );

@@ -93,7 +93,7 @@ export function Slide(props: SlideProps) {
               {scene && isLevelChosen ? (
                 <ChosenDifference scene={scene} />
               ) : answers && !isAsking ? (
-                <Explanation answers={answers} vote={vote} />
+                <Explanation answers={answers} />
               ) : (
                 <Phrase prose={words.prose} />
               )}

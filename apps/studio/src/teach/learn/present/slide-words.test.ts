@@ -2,7 +2,7 @@ import { plainText } from '@stormglass/lessons';
 import { parseLesson } from '@stormglass/lessons/read';
 import { assert, expect, test } from 'vitest';
 import { lessonText } from '../testkit/lesson-text.ts';
-import { askedTextOf, slideWordsOf } from './slide-words.ts';
+import { slideWordsOf } from './slide-words.ts';
 
 function wordsOf(id: string, step: number, { isTold = false, isOver = false } = {}) {
   const parsed = parseLesson(lessonText(id));
@@ -26,14 +26,4 @@ test('a told question keeps its premise, and gets its answer after its events', 
   expect(premise).not.toContain('13');
   expect(whole.startsWith(premise)).toBe(true);
   expect(whole).toContain('13.');
-});
-
-test.each([
-  ['Which line decides?', 'B holds a newer 12.', 'Which line decides?'],
-  ['Which line decides?', 'Is it line 3?', 'Is it line 3?'],
-  ['A quiz', 'Choose a line.', 'Choose a line.'],
-])('under the title "%s", with the text "%s", a phone is asked "%s"', (title, text, asked) => {
-  expect(askedTextOf(title, [{ kind: 'paragraph', children: [{ kind: 'text', text }] }])).toBe(
-    asked,
-  );
 });

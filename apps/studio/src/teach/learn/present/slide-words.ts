@@ -57,15 +57,6 @@ export function slideWordsOf(step: Step, isTold: boolean, isOver: boolean): Slid
 }
 
 /** The longest question that the server takes for a vote. */
-const ASKED_LENGTH_MAX = 1_000;
-
-/** The text above the answers on a phone, for a lecture's own slide. A title can be the question. */
-export function askedTextOf(title: string, prose: Prose): string {
-  const text = plainText(prose.filter(({ kind }) => kind !== 'listing'));
-  const isInTitle = text === '' || (title.endsWith('?') && !text.includes('?'));
-  return (isInTitle ? title : text).slice(-ASKED_LENGTH_MAX);
-}
-
 /** The longest text above a stage. Every slide leaves room for it, so that the stage does not move. */
 export function longestTextOf({ steps, task }: Lesson, excerpt: Excerpt | undefined): string {
   const isTold = excerpt?.isTold === true;
@@ -73,7 +64,7 @@ export function longestTextOf({ steps, task }: Lesson, excerpt: Excerpt | undefi
     .filter((_, at) => at + 1 !== task?.step && (excerpt?.steps.includes(at + 1) ?? true))
     .flatMap((step) => [
       plainText(slideWordsOf(step, isTold, true).prose),
-      ...(step.answers ?? []).map(({ why }) => `Why so many chose answer 1 ${plainText(why)}`),
+      ...(step.answers ?? []).map(({ why }) => `Why answer 1 is right ${plainText(why)}`),
     ]);
   return texts.reduce(
     (longest, text) => (text.length > longest.length ? text : longest),

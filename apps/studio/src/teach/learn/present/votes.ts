@@ -3,22 +3,14 @@
  * adds the answers from the phones to the hands.
  */
 import type { QuestionState, QuestionStatus } from '@stormglass/contract';
-import { useEffect } from 'react';
 import { createStore, useStore } from 'zustand';
 import { openQuestion, setQuestionStatus } from '../../../base/class/class-actions.ts';
-import {
-  classStore,
-  freeQuestionOf,
-  isSeekingClass,
-  mayPresent,
-  useClass,
-} from '../../../base/class/class-store.ts';
+import { classStore, isSeekingClass, mayPresent } from '../../../base/class/class-store.ts';
 
 export interface Subject {
+  /** A lesson's id, or that of a lecture's item. */
   readonly lesson: string;
   readonly step: number;
-  /** A lecture's own question. It belongs to no lesson, so the phones get its words. */
-  readonly asked?: { readonly text: string; readonly answers: string[] } | undefined;
 }
 
 export interface Vote {
@@ -34,9 +26,6 @@ const READY: Vote = { status: 'ready', hands: [], handsBefore: [], isRepeat: fal
 
 /** A question whose answer is revealed needs no vote. */
 export const REVEALED: Vote = { ...READY, status: 'shown' };
-
-/** The lecture's own question that was last sent. */
-let lastAsked: Subject | undefined;
 
 const store = createStore<Readonly<Record<string, Vote>>>(() => ({}));
 const keyOf = ({ lesson, step }: Subject): string => `${lesson} ${step}`;
@@ -56,15 +45,10 @@ let isSending = false;
 /** Returns false if the server could not be reached. */
 async function send(subject: Subject, status: QuestionStatus): Promise<boolean> {
   const { question } = classStore.getState();
-  const { lesson, step, asked } = subject;
-  const isCurrent = asked
-    ? lastAsked?.lesson === lesson && lastAsked.step === step && question?.text === asked.text
-    : question?.lesson === lesson && question.step === step;
-  if (asked) lastAsked = subject;
+  const { lesson, step } = subject;
+  const isCurrent = question?.lesson === lesson && question.step === step;
   if (!isCurrent && status !== 'open') return true;
-  const response = await (isCurrent
-    ? setQuestionStatus(status)
-    : openQuestion(asked ?? { lesson, step }));
+  const response = await (isCurrent ? setQuestionStatus(status) : openQuestion({ lesson, step }));
   return response.ok || response.problem.status !== 0;
 }
 
@@ -77,14 +61,10 @@ async function synchronise(): Promise<void> {
   isSending = false;
   const phones = classStore.getState().question;
   if (unsent.length > 0 || phones === undefined) return;
-  const { lesson, step, text } = phones;
-  const subject =
-    lesson !== undefined && step !== undefined
-      ? { lesson, step }
-      : text === lastAsked?.asked?.text
-        ? lastAsked
-        : undefined;
-  if (subject === undefined || voteAt(subject).phones === phones) return;
+  const { lesson, step } = phones;
+  if (lesson === undefined || step === undefined) return;
+  const subject = { lesson, step };
+  if (voteAt(subject).phones === phones) return;
   change(subject, { phones, status: phones.status, isRepeat: phones.round > 1 });
 }
 
@@ -118,23 +98,6 @@ function setVoteStatus(subject: Subject, status: QuestionStatus): void {
 /** Opens a vote with its question, unless it has been held before. */
 export function openNewVote(subject: Subject): void {
   if (voteAt(subject).status === 'ready') setVoteStatus(subject, 'open');
-}
-
-/**
- * Publishes a slide's open question again if the phones have put it away. They do so when the presenter's
- * place arrives after the question, and the two travel by different connections.
- */
-export function useQuestionOnPhones(subject: Subject): void {
-  const isOpen = useVote(subject).status === 'open';
-  const passedBy = useClass((state) => {
-    const { question, lead, isLeading } = state;
-    const isOwn = question?.status === 'open' && question.text === subject.asked?.text;
-    const isPassed = subject.asked && isOwn && freeQuestionOf(state) === undefined;
-    return isLeading && isPassed ? lead?.number : undefined;
-  });
-  useEffect(() => {
-    if (isOpen && passedBy !== undefined) void setQuestionStatus('open');
-  }, [isOpen, passedBy]);
 }
 
 /** `q` opens or closes the vote, `r` reveals, `t` begins a second vote, and `h` opens it for hands. */
