@@ -1,6 +1,6 @@
 /** The workers that have ended without being asked to, and the runs that this has cost an attempt. */
-import { getClusterHistory, searchRuns } from '@stormglass/client';
-import type { ClusterChange } from '@stormglass/contract';
+import { getClusterHistory, listInvocations } from '@stormglass/client';
+import type { ClusterChange, ClusterHistory } from '@stormglass/contract';
 import { countText } from '../text/format-amount.ts';
 import { timeText } from '../text/time-text.ts';
 import { nowOf, useBackend } from './backend.ts';
@@ -17,7 +17,7 @@ export const isWorkerEnd = ({ change }: ClusterChange): boolean => change === 'w
 /** Oldest first. */
 export function useWorkerEnds(): readonly ClusterChange[] {
   const [backend, mayRead] = [useBackend(), useHasRole('present')];
-  const { value } = useRequest(
+  const { value } = useRequest<ClusterHistory | null>(
     ['worker ends', mayRead],
     async () => (mayRead ? getClusterHistory(backend) : ({ ok: true, value: null } as const)),
     INTERVAL_MS,
@@ -34,7 +34,7 @@ export function useRestartedText({ id: worker, at }: ClusterChange): string | un
   const atMs = Date.parse(at);
   const { value } = useRequest(
     ['runs of an ended worker', worker, at],
-    () => searchRuns(backend, { worker, restarted: true, to: at, limit: RUNS_MAX }),
+    () => listInvocations(backend, { worker, restarted: true, to: at, limit: RUNS_MAX }),
     nowOf(backend).getTime() - atMs < SETTLING_MS ? INTERVAL_MS : undefined,
   );
   // Only a run that was in progress can have lost its attempt to this crash.

@@ -17,6 +17,7 @@ interface FormModalProps {
 
 export function FormModal({ title, action, onSubmit, onClose, children }: FormModalProps) {
   const [isPending, setPending] = useState(false);
+  const [hasTyped, setTyped] = useState(false);
   const [refusal, setRefusal] = useState<string>();
   async function submit(data: FormData) {
     setPending(true);
@@ -29,8 +30,12 @@ export function FormModal({ title, action, onSubmit, onClose, children }: FormMo
     else setRefusal(response.problem.detail);
   }
   return (
-    <Modal title={title} onClose={onClose}>
+    <Modal
+      title={title}
+      onClose={() => (!hasTyped || confirm('Discard what you have typed?')) && onClose()}
+    >
       <form
+        onInput={() => setTyped(true)}
         onSubmit={(event) => {
           event.preventDefault();
           if (!isPending) void submit(new FormData(event.currentTarget));

@@ -37,6 +37,8 @@ function OpenDialog({ title, size = 'small', closingKeys, onClose, onKey, childr
       data-size={size}
       onCancel={(event) => {
         event.stopPropagation();
+        // The owner decides whether it closes.
+        event.preventDefault();
         onClose();
       }}
       onKeyDown={(event) => {

@@ -1,5 +1,6 @@
 /**
- * A modal dialog whose window is loaded lazily. Esc or a click outside closes it.
+ * A modal dialog whose window is loaded lazily. Esc or a click outside closes it, and asks first if
+ * that would discard typed text.
  */
 import { lazy } from 'react';
 import type { DialogProps } from './DialogWindow.tsx';

@@ -1,8 +1,9 @@
 /**
  * The window of a dialog; see Dialog.
  */
-import type { ReactNode } from 'react';
+import { type ReactNode, type SyntheticEvent, useState } from 'react';
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from 'react-aria-components';
+import { Button } from './Button.tsx';
 import styles from './Dialog.module.css';
 
 export interface DialogProps {
@@ -15,14 +16,26 @@ export interface DialogProps {
   readonly actions: ReactNode;
 }
 
+const TEXT_FIELDS =
+  'textarea, [contenteditable], input:not([type=checkbox], [type=radio], [type=file])';
+
 export function DialogWindow(props: DialogProps) {
   const { title, isWide = false, isOpen, onClose, children, actions } = props;
+  const [hasTyped, setTyped] = useState(false);
+  const [isAsking, setAsking] = useState(false);
+  function onType({ target, currentTarget }: SyntheticEvent) {
+    // React also bubbles the events of a dialog that was opened from this one.
+    if (target instanceof Element && currentTarget.contains(target) && target.closest(TEXT_FIELDS))
+      setTyped(true);
+  }
   return (
     <ModalOverlay
       isOpen={isOpen}
       isDismissable
       onOpenChange={(open) => {
-        if (!open) onClose();
+        if (open) return;
+        if (hasTyped) setAsking(!isAsking);
+        else onClose();
       }}
       className={styles['scrim'] ?? ''}
     >
@@ -31,8 +44,20 @@ export function DialogWindow(props: DialogProps) {
           <Heading slot="title" className={styles['title'] ?? ''}>
             {title}
           </Heading>
-          <div className={styles['body']}>{children}</div>
-          <div className={styles['actions']}>{actions}</div>
+          <div className={styles['body']} onInput={onType} onPaste={onType}>
+            {children}
+          </div>
+          {isAsking ? (
+            <div className={styles['actions']}>
+              <p role="alert">Discard what you have typed?</p>
+              <Button onPress={() => setAsking(false)}>Keep editing</Button>
+              <Button variant="danger" onPress={onClose}>
+                Discard
+              </Button>
+            </div>
+          ) : (
+            <div className={styles['actions']}>{actions}</div>
+          )}
         </AriaDialog>
       </Modal>
     </ModalOverlay>

@@ -11,6 +11,7 @@ import { useRequest } from '../../backend/queries.ts';
 import { useRun } from '../../backend/run-store.ts';
 import { causesText } from '../../text/causes-text.ts';
 import { sourceExcerpt } from './source-excerpt.ts';
+import type { InvocationProgram } from '@stormglass/contract';
 import styles from './ResultPanel.module.css';
 
 export function FailureReport({ failure }: { readonly failure: RunFailure }) {
@@ -91,7 +92,7 @@ interface SourceLinesProps {
 function SourceLines({ name, file, line, column }: SourceLinesProps) {
   const backend = useBackend();
   const invocation = useRun((run) => run.invocation);
-  const program = useRequest(['program', invocation], async () =>
+  const program = useRequest<InvocationProgram | null>(['program', invocation], async () =>
     invocation === undefined
       ? ({ ok: true, value: null } as const)
       : getProgram(backend, invocation),
