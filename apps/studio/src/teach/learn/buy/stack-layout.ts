@@ -40,7 +40,7 @@ export const leadingOf = (stacks: readonly Stack[]): Stack | undefined =>
   stacks[0];
 
 /** The columns of names that the store's floor has, with the lost names in one of them. */
-const COLUMNS = 7;
+const COLUMNS = 10;
 const COLUMN_NAMES = 3;
 /** A stack's heading is wider than one column. */
 const STACK_COLUMNS_MIN = 1.6;

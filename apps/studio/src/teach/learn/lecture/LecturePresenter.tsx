@@ -18,7 +18,7 @@ import { usePageTitle } from '../../../base/ui/use-page-title.ts';
 import { BuyWall } from '../buy/BuyWall.tsx';
 import { isPacked } from '../page-parts.ts';
 import { type InLecture, LectureContext } from '../present/in-lecture.ts';
-import { placeIn } from '../present/presentation.ts';
+import { hasStory, placeIn } from '../present/presentation.ts';
 import { Presenter } from '../present/Presenter.tsx';
 import { openNewVote, watchVotes } from '../present/votes.ts';
 import { Prose } from '../prose/Prose.tsx';
@@ -30,6 +30,8 @@ import { linkOf, playableFrom, startMinuteOf, stepsOf, voteIdOf } from './outlin
 import { OwnSlide } from './OwnSlide.tsx';
 import { askForTraffic, leaveFor, studioQuery, takeAskedTraffic } from './to-studio.ts';
 import { useLectureAround } from './use-lecture-around.tsx';
+import { scriptOf } from '../stage/script.ts';
+import { playScene } from '../stage/use-scene.ts';
 
 /** In a place, these steps stand for the first and the last one of whatever the item plays. */
 const [FIRST, LAST] = [0, 999];
@@ -105,6 +107,18 @@ function LessonItem({ link, ...props }: ItemProps & { readonly link: LessonLink 
       <p>{problem}</p>
     </OwnSlide>
   );
+}
+
+/** Loads the next item's lesson and plays its first story, so that its slide is ready when it is due. */
+function Prepared({ link }: { readonly link: LessonLink }) {
+  const { lesson } = useLesson(link.id);
+  useEffect(() => {
+    const [step] = lesson ? stepsOf(link, lesson) : [];
+    if (lesson && step !== undefined && hasStory(lesson, step))
+      // The slide itself reports a story that cannot be played.
+      playScene(scriptOf(lesson, step, false), { level: link.level }).catch(() => undefined);
+  }, [link, lesson]);
+  return null;
 }
 
 function Excerpted({
@@ -264,6 +278,8 @@ export function LecturePresenter({
   }, [isInviting, id, lecture, number]);
   const item = items[number - 1];
   const link = item && linkOf(item, capabilities);
+  const next = items[(playableFrom(lecture, number + 1, 1, capabilities) ?? Infinity) - 1];
+  const nextLink = next && linkOf(next, capabilities);
   const props = { lecture, number, around, onLeave };
   const screenOf = () => {
     if (item === undefined) return <End {...props} />;
@@ -276,6 +292,7 @@ export function LecturePresenter({
   return (
     <LectureContext.Provider value={around}>
       {screenOf()}
+      {nextLink?.kind === 'lesson' && <Prepared link={nextLink} />}
       {isInviting && <Invitation size="full" onClose={() => setInviting(false)} />}
     </LectureContext.Provider>
   );

@@ -14,7 +14,7 @@ import { Phrase, Prose } from '../prose/Prose.tsx';
 import { questionOf } from '../prose/question-of.ts';
 import { Stage, StageButtons, StageReasons } from '../stage/Stage.tsx';
 import { libraryStore } from '../state/library.ts';
-import { type Place, usePlace } from '../state/place-store.ts';
+import { INTRO, type Place, usePlace } from '../state/place-store.ts';
 import { changeProgress, useProgress } from '../state/progress.ts';
 import { navigate } from '../state/route.ts';
 import { TaskStage, TaskText } from '../task/TaskStep.tsx';
@@ -149,7 +149,11 @@ export function Player({ lesson }: { readonly lesson: Lesson }) {
             <Phrase prose={step?.title ?? (hasTask(lesson) ? 'Why it holds' : 'Summary')} />
           </h1>
           <div className={styles['stack']} lang={lesson.language}>
-            <Prose prose={step?.prose ?? lesson.reveal} />
+            {isLed && place.show === INTRO ? (
+              <p lang="en">The introduction is on the projector.</p>
+            ) : (
+              <Prose prose={step?.prose ?? lesson.reveal} />
+            )}
           </div>
           {step === undefined && <Remember lesson={lesson} />}
           {isTask && <TaskText lesson={lesson} task={task} />}

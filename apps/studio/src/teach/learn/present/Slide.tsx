@@ -8,7 +8,7 @@ import { levelWords } from '../../../base/text/levels.ts';
 import { Phrase } from '../prose/Prose.tsx';
 import { hasNamedPicture, type Script } from '../stage/script.ts';
 import { showsCut, showsRule, useScene } from '../stage/use-scene.ts';
-import type { Place } from '../state/place-store.ts';
+import { INTRO, type Place } from '../state/place-store.ts';
 import { shuffledTries } from '../task/shuffled-tries.ts';
 import { Ballot, Explanation } from './Ballot.tsx';
 import { DueButtons, Footer } from './Footer.tsx';
@@ -18,7 +18,7 @@ import { isLongHeadline, longestTextOf, slideWordsOf } from './slide-words.ts';
 import { ChosenDifference, SlidePictures } from './StorySlide.tsx';
 import { type Vote } from './votes.ts';
 import { AnswerNotes } from './Notes.tsx';
-import { type Excerpt, INTRO } from './presentation.ts';
+import { type Excerpt } from './presentation.ts';
 import styles from './Presenter.module.css';
 
 interface SlideProps {

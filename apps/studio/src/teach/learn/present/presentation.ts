@@ -8,7 +8,7 @@ import { eventAfter, eventBefore, eventMsOf, restOf, SITUATION_MS } from '../sta
 import { scriptOf, tellsOwnLevelFirst } from '../stage/script.ts';
 import type { Scene } from '../stage/scene.ts';
 import { playScene, showsCut, showsRule } from '../stage/use-scene.ts';
-import { changePlace, goTo, type Place, placeStore } from '../state/place-store.ts';
+import { changePlace, goTo, INTRO, type Place, placeStore } from '../state/place-store.ts';
 import { BACK_KEYS, NEXT_KEYS } from './use-keys.ts';
 import {
   countHand,
@@ -51,9 +51,6 @@ export const hasStory = (lesson: Lesson, step: number): boolean =>
 
 /** The time between the reveal of an answer and the events that prove it. */
 const REVEAL_MS = 300;
-
-/** The value of a place's `show` while the item's introduction is on the slide. */
-export const INTRO = 'intro';
 
 export class Presentation {
   readonly screen = createStore<Screen>(() => ({

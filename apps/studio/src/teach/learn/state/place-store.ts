@@ -26,3 +26,6 @@ export const usePlace = (): Place => useStore(placeStore);
 export const goTo = (place: Place): void => placeStore.setState(place, true);
 
 export const changePlace = (change: Partial<Place>): void => placeStore.setState(change);
+
+/** The value of a place's `show` while the introduction of a lecture's item is on the slide. */
+export const INTRO = 'intro';
