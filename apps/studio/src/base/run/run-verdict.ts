@@ -1,4 +1,4 @@
-/** What a run's headline says first. The editor and the run's page both render this verdict. Pure. */
+/** The verdict on a run, which the editor and the run's page both render as their headline. Pure. */
 import {
   blockCallTest,
   CLAIMING_BLOCKS,

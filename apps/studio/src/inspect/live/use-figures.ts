@@ -98,7 +98,7 @@ export function useFigures(
   const trial = isTried ? { published: newest, draft: tried } : undefined;
   if (isTried && tried && (chosen === undefined ? isLater : chosen === 'draft'))
     return { problem: drafted.problem, traffic: { ...tried, of: 'draft' }, ...losses, trial };
-  // The loss may be that of an older version, so there is no verdict until the newest one's figures have come.
+  // The loss may be that of an older version, so the verdict waits for the newest one's figures.
   if (mayBeRepaired && (newest ?? ofNewest) === undefined) return { ...losses, trial };
   if (newest === undefined || !(isTried || mayBeRepaired)) {
     const lostBefore = lossOfAll === undefined ? all.lostMost : undefined;

@@ -18,7 +18,7 @@ function shortNameOf(name: string, hasInitial: boolean): string {
   return `${short.join('')}${initial === undefined ? '' : ` ${initial}.`}`;
 }
 
-/** The wall has room for first names. Equal ones get an initial, or else a number in the order of the taps. */
+/** The wall has room for first names. Equal ones get an initial, or else a number. */
 export function withShortNames(taps: readonly Tap[]): Tap[] {
   const firsts = taps.map(({ name }) => name && shortNameOf(name, false));
   const names = taps.map(

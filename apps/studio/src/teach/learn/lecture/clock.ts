@@ -1,4 +1,4 @@
-/** When this tab began a lecture, and where it left it. Both outlast a reload, and the way to the Lab and back. */
+/** When this tab began a lecture, and where it left it. Both outlast a reload, and a visit to the Lab. */
 import { tabStorage } from '../../../base/storage/safe-storage.ts';
 
 const nameOf = (id: string): string => `stormglass.lecture-start.${id}`;

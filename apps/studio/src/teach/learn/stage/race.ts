@@ -10,9 +10,21 @@ import { isTagged } from '../../../base/clock-glyph/version-graph.ts';
 import { lookOf } from '../../../base/story-stage/stage-layout.ts';
 import { peopleIn } from './people.ts';
 import { personOf, valueText } from './rows.ts';
-import { writesCommittedBy } from './story-messages.ts';
 
 type StoryAccess = KeyAccess & { readonly event: StoryEvent };
+
+/** The scheduler commits a run's writes together: at a flush, or after its last line. */
+export function writesCommittedBy({ events, facts }: PlayedStory, event: StoryEvent): StoryEvent[] {
+  if (event.kind === 'stage') return [];
+  const own = events.filter((other) => other.kind !== 'stage' && other.run === event.run);
+  const hasSucceeded = facts.runs.some(({ name, failure }) => name === event.run && !failure);
+  if (event.kind !== 'flush' && !(own.at(-1) === event && hasSucceeded)) return [];
+  const attempt = own
+    .slice(0, own.indexOf(event) + 1)
+    .filter((other) => other.kind !== 'stage' && other.attempt === event.attempt);
+  const flushed = attempt.findLastIndex((other) => other.kind === 'flush' && other !== event);
+  return attempt.slice(flushed + 1).filter(({ kind }) => kind === 'write');
+}
 
 /** The runs of one person count as one, since a story is about people. */
 export function storyStateOf(

@@ -4,6 +4,7 @@ import { identityOf } from '../../../base/clock-glyph/vector-columns.ts';
 import type { StageMessage, StageTrip } from '../../../base/story-stage/stage-frame.ts';
 import { personOf, valueText } from './rows.ts';
 import { cardIdOf } from './story-layout.ts';
+import { writesCommittedBy } from './race.ts';
 
 export interface StoryMessage extends StageMessage {
   /** The write that a message to the store carries. */
@@ -34,19 +35,6 @@ export function copiesAfter(story: PlayedStory, index: number): readonly StoryCo
     ...before.filter((copy) => !isSamePlace(copy, event)),
     { ...fetched, machine: event.machine },
   ];
-}
-
-/** The scheduler commits a run's writes together: at a flush, or after its last line. */
-export function writesCommittedBy({ events, facts }: PlayedStory, event: StoryEvent): StoryEvent[] {
-  if (event.kind === 'stage') return [];
-  const own = events.filter((other) => other.kind !== 'stage' && other.run === event.run);
-  const hasSucceeded = facts.runs.some(({ name, failure }) => name === event.run && !failure);
-  if (event.kind !== 'flush' && !(own.at(-1) === event && hasSucceeded)) return [];
-  const attempt = own
-    .slice(0, own.indexOf(event) + 1)
-    .filter((other) => other.kind !== 'stage' && other.attempt === event.attempt);
-  const flushed = attempt.findLastIndex((other) => other.kind === 'flush' && other !== event);
-  return attempt.slice(flushed + 1).filter(({ kind }) => kind === 'write');
 }
 
 const cardOf = (story: PlayedStory, event: StoryEvent): string =>
