@@ -66,7 +66,7 @@ export function MergedFloors({ merged }: { readonly merged: MergedRuns }) {
           ]}
         />
       ))}
-      storeNote="Keeps every key"
+      cachesNote=""
       store={
         <StoreTile
           name={key}
