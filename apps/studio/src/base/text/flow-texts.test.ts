@@ -60,6 +60,10 @@ test('a run’s headline names requests, then writes, then reads', () => {
   expect(operationsText(all)).toBe('Sent POST /charge, wrote order:7 and read 2 keys.');
   expect(operationsText({ ...run, requests: [post, post, post] })).toBe('Sent 3 POST requests.');
   expect(operationsText({ ...run, written: [put('a')], isDryRun: true })).toBe('Would write a.');
+  const tried = [post, { ...post, method: 'PUT', notSent: 'mocked' }];
+  expect(operationsText({ ...run, requests: tried, isDryRun: true })).toBe(
+    'Sent POST /charge and would send PUT /charge.',
+  );
   const removal = { key: 'a', operation: 'delete' } as const;
   expect(operationsText({ ...run, written: [put('a'), put('b'), removal] })).toBe(
     'Wrote b and deleted a.',

@@ -3,7 +3,12 @@ import { countText } from './format-amount.ts';
 import { capital, namesText } from './phrases.ts';
 
 export interface RunOperations {
-  readonly requests: readonly { readonly method: string; readonly url: string }[];
+  readonly requests: readonly {
+    readonly method: string;
+    readonly url: string;
+    /** A dry run sends every request that it does not hold. */
+    readonly notSent?: string | undefined;
+  }[];
   /** Oldest first. */
   readonly written: readonly { readonly key: string; readonly operation: string }[];
   readonly read: readonly string[];
@@ -32,16 +37,18 @@ function keysText(keys: readonly string[]): string {
 
 /** The run's requests, which cannot be undone, and then its writes and reads. Empty without any. */
 export function operationsText({ requests, written, read, isDryRun }: RunOperations): string {
-  const [send, write, remove] = isDryRun
-    ? ['would send', 'would write', 'would delete']
-    : ['sent', 'wrote', 'deleted'];
+  const [write, remove] = isDryRun ? ['would write', 'would delete'] : ['wrote', 'deleted'];
+  const { sent, held } = Object.groupBy(requests, ({ notSent }) =>
+    notSent === undefined ? 'sent' : 'held',
+  );
   // The last write of a key decides whether the run leaves a value in it.
   const last = new Map(written.map(({ key, operation }) => [key, operation]));
   const { kept, deleted } = Object.groupBy(last.keys(), (key) =>
     last.get(key) === 'delete' ? 'deleted' : 'kept',
   );
   const operations = [
-    ...(requests.length > 0 ? [`${send} ${requestsText(requests)}`] : []),
+    ...(sent ? [`sent ${requestsText(sent)}`] : []),
+    ...(held ? [`would send ${requestsText(held)}`] : []),
     ...(kept ? [`${write} ${keysText(kept)}`] : []),
     ...(deleted ? [`${remove} ${keysText(deleted)}`] : []),
     ...(read.length > 0 ? [`read ${keysText(read)}`] : []),
