@@ -103,15 +103,15 @@ test.each([
   ['../src/rate.cjs', 'src/rate.cts', 'src/rate.cjs'],
   ['@/rate', 'lib/rate.ts', 'lib/rate.js'],
 ])('an import of %s is refused if it may mean %s or %s', (specifier, source, compiled) => {
-  const importing = (imported) =>
+  const folderImporting = (imported) =>
     folderWith({
       'functions/a.ts': `import '${imported}';\n${F}`,
       'tsconfig.json': '{"compilerOptions": {"paths": {"@/*": ["./lib/*"]}}}',
       [source]: '// new',
       [compiled]: '// old',
     });
-  expect(() => read(importing(specifier))).toThrow(`may mean ${source} or ${compiled}.`);
-  expect(sentFrom(importing(`../${source}`)).a.files).toEqual({ [`../${source}`]: '// new' });
+  expect(() => read(folderImporting(specifier))).toThrow(`may mean ${source} or ${compiled}.`);
+  expect(sentFrom(folderImporting(`../${source}`)).a.files).toEqual({ [`../${source}`]: '// new' });
 });
 
 test.each([
