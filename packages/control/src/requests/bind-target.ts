@@ -94,7 +94,8 @@ const bindDag: Bind = (catalog, name, rawBody, options, brought, given) => {
   const input = given === undefined ? rawArguments(rawBody) : given.arguments;
   const bound = bindDagArguments(dag, input, find.function, find.dag, given?.given);
   if (!bound.ok) return bound;
-  for (const [node, values] of bound.value) {
+  // Whoever may bring a draft could also put any form into it.
+  for (const [node, values] of brought === undefined ? bound.value : []) {
     const refusal = checkBlockForm(node, values, () => {
       const plan = planDag(dag, find.function, find.dag);
       return plan.ok ? plan.value.get(node) : undefined;
@@ -124,7 +125,7 @@ const bindFunction: Bind = (catalog, name, rawBody, options, brought, given) => 
     withActionParameters(definition, given === undefined ? rawArguments(rawBody) : given.arguments),
   );
   if (!bound.ok) return bound;
-  const values = bound.value.get(definition.name);
+  const values = brought === undefined ? bound.value.get(definition.name) : undefined;
   const refusal = values && checkBlockForm(name, values, () => plannedFunction(definition));
   if (refusal !== undefined) return fail(refusal);
   const request = requestOf({ kind: 'function', name: definition.name }, bound.value, options);

@@ -185,6 +185,14 @@ test.each([[undefined], ['*'], ['defaults'], [['put.form', 'sub.form', 'put.from
   },
 );
 
+test("a request with a draft may set a block's form, as the studio does to try a block", async () => {
+  await using shop = await start();
+  const draft = { functions: [{ name: 'blockPut', source: `export default ${BLOCK}` }] };
+  const body = { arguments: { form: 'tried' }, draft };
+  const response = await shop.send('POST', '/api/v1/functions/blockPut/invocations', body);
+  expect(response.json().result).toEqual(['tried', 0]);
+});
+
 test.each(['invoke', 'start'])(
   "a function cannot pass on a block's form with cloud.%s",
   async (method) => {

@@ -20,7 +20,6 @@ const { host, ledger } = await startRecordingService();
 const VARIABLES = { PAY_KEY: 'made-up-key-0123456789' };
 
 beforeAll(async () => {
-  await api.putFunction('request', sourceOfCode('form-request'));
   await unwrap(putOutboundHosts(api.client, [host]));
   await unwrap(putSecret(api.client, 'PAY_KEY', { value: VARIABLES.PAY_KEY, hosts: [host] }));
 });
@@ -48,7 +47,8 @@ async function byBlock(command: string) {
   for (const [value, { $secret }] of secrets)
     await unwrap(putSecret(api.client, $secret, { value, hosts: [host] }));
   const form = withoutTokens(pasted, secrets);
-  await unwrap(invokeFunction(api.client, 'request', { arguments: { form } }));
+  const draft = { functions: [{ name: 'request', source: sourceOfCode('form-request') }] };
+  await unwrap(invokeFunction(api.client, 'request', { arguments: { form }, draft }));
   return { arrived: ledger.pop(), notes: read.notes };
 }
 

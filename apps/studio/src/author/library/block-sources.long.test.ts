@@ -1,7 +1,8 @@
 /** The blocks' functions on a real server, against a service that records what it gets. */
 import {
   getKey,
-  invokeFunction,
+  invokeDag,
+  putDag,
   putOutboundHosts,
   putSecret,
   putTrigger,
@@ -25,10 +26,13 @@ beforeAll(async () => {
 const field = (path: string) => ({ $field: `request.${path}` });
 const text = (...parts: unknown[]) => ({ $text: parts });
 
-const invoke = (block: string, form: object, fields?: object) =>
-  invokeFunction(api.client, block, {
-    arguments: { form: { block, ...form, from: ['request'] }, from1: fields },
-  });
+async function invoke(block: string, form: object, fields?: object) {
+  const own = { form: { block, ...form, from: ['request'] } };
+  await unwrap(
+    putDag(api.client, 'one', { nodes: [{ id: 'n', function: block, arguments: own }] }),
+  );
+  return invokeDag(api.client, 'one', { arguments: { n: { from1: fields } } });
+}
 
 /** Resolves to the error's detail, if the call fails. */
 async function call(block: string, form: object, fields?: object) {

@@ -1,7 +1,7 @@
 /** Runs one function with its unpublished code, as a dry run that holds, and loads what it did. */
 import { type ApiResult, invokeDag, invokeFunction } from '@stormglass/client';
 import type { FunctionDetail, HoldOptions, InvocationResult } from '@stormglass/contract';
-import type { DagNode, InvocationId } from '@stormglass/core';
+import { checkBlockForm, type DagNode, type InvocationId } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { type FunctionCode, withCode } from '../../base/document/function-store.ts';
 import { loadNodeOfRun } from './load-run.ts';
@@ -39,8 +39,11 @@ export async function runAlone(
     keepResults: true,
     hold: { ...hold, mockResponses: mocksOf(backend) },
   };
+  const parameters = saved.parameters.map((port) => ({ name: port, required: false }));
+  // The server takes a block's form only with a draft.
+  const hasForm = checkBlockForm(name, values, () => parameters) !== undefined;
   const response =
-    place !== undefined && hasOptions(place.node)
+    place !== undefined && (hasOptions(place.node) || hasForm)
       ? await invokeDag(
           backend,
           place.dag,
