@@ -6,7 +6,6 @@ import binascii
 import re
 from typing import Any, Callable
 
-
 _PLACEHOLDER = rb"secret-((?:[A-Za-z0-9]|-[01]){1,64})--[0-9a-f]{30}"
 # `b64decode` takes a placeholder for base64, and drops its dashes.
 _WITHOUT_DASHES = rb"secret[A-Za-z0-9]{1,128}[0-9a-f]{29}"
