@@ -224,7 +224,11 @@ test('machines of the last release are replaced one by one, and refused once the
     for (const machine of [first, second!]) {
       const { http } = cluster.api(cluster.machines.indexOf(machine));
       const pageOf = async (name: string) =>
-        (await fetch(`${(await http.get(`/api/v1/triggers/${name}`)).body.url}?page=3`)).text();
+        (
+          await fetch(
+            `${(await http.get<{ url: string }>(`/api/v1/triggers/${name}`)).body.url}?page=3`,
+          )
+        ).text();
       expect([await pageOf('list'), await pageOf('new-list')]).toEqual(['3', '1']);
     }
   });

@@ -51,7 +51,7 @@ class Stage extends MachineStage {
       nodes.reduce((all, node) => all + of(node), 0);
     return {
       keys: sum(({ keys }) => keys),
-      tombstones: sum(({ totals }) => totals!.tombstones),
+      tombstones: sum(({ totals }) => totals.tombstones),
       bytes: sum(({ bytes }) => bytes),
     };
   }

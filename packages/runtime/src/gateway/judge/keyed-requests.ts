@@ -69,7 +69,7 @@ function takeGreaterEffect(entry: EarlierRequest, kept: KeptRequest): void {
   const { effect } = fromStored(kept).state;
   if (!outweighs(effect, entry.state.effect)) return;
   const account = accountOf({
-    isAccountedFor: kept.isAccountedFor === true,
+    isAccountedFor: kept.isAccountedFor,
     wasReported: wasReported(entry.state),
   });
   entry.state = { ...entry.state, effect, account };
