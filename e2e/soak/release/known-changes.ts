@@ -10,4 +10,15 @@ interface KnownChange extends Replacement {
   readonly documented: string;
 }
 
-export const KNOWN_CHANGES: readonly KnownChange[] = [];
+export const KNOWN_CHANGES: readonly KnownChange[] = [
+  {
+    file: 'docs/guides/triggers.md',
+    was: '# → unchanged functions/report\n',
+    now: `# → unchanged functions/report
+# → triggers/report: schedule.everyMs 1000 → (not set)
+# → triggers/report: schedule.cron (not set) → "0 7 * * 1-5"
+# → triggers/report: schedule.timezone (not set) → "Europe/Berlin"
+`,
+    documented: 'That has a line for each changed setting.',
+  },
+];
