@@ -120,7 +120,7 @@ export function folderTests(): void {
     for (const broken of ['"numpy", "none-such"', '"numpy" "'])
       expect(await deploy(broken)).toEqual([
         1,
-        expect.stringMatching(/^pyproject\.toml:2:/u),
+        expect.stringMatching(/^pyproject\.toml:2:/mu),
         ['numpy'],
       ]);
   });
