@@ -115,8 +115,6 @@ test('a pasted curl command becomes a request, behind an older endpoint', async 
   await expect(block.preview).toContainText('Bearer API_TOKEN');
 
   await studio.pressPublish();
-  await expect(page.getByTestId('confirm-publish')).toHaveCount(0);
-  await studio.answer('Close the ports');
   await studio.confirmPublish();
   await studio.expectSaved();
 

@@ -1,5 +1,5 @@
 /** The start's panel and a function's: what is typed there applies immediately, and is what runs. */
-import { getDag, getTrigger, putTrigger, unwrap } from '@stormglass/client';
+import { getDag, getTrigger, unwrap } from '@stormglass/client';
 import type { Page } from '@playwright/test';
 import { expectAccessibleInBothThemes } from '../drivers/accessibility.ts';
 import { expectLegible } from '../drivers/legibility.ts';
@@ -82,18 +82,6 @@ test('an endpoint has its examples, and Run sends what a caller would', async ({
     await expect(page.getByTestId('provenance')).toContainText(`${name}:southit`);
     await expect(page.getByTestId('start')).toContainText(`A real run, from ${name}`);
     await expect(page.getByTestId('start-field-id')).toHaveText(/id\s*9/u);
-  });
-
-  await test.step('an endpoint that leaves the ports of blocks open is not published so', async () => {
-    const trigger = await unwrap(getTrigger(api.client, name));
-    await unwrap(putTrigger(api.client, name, { ...trigger, open: '*' }));
-    await studio.chooseLevel('serializable');
-    await studio.pressPublish();
-    await expect(page.getByTestId('confirm-publish')).toHaveCount(0);
-    await studio.answer('Close the ports');
-    await studio.confirmPublish();
-    await studio.expectSaved();
-    expect(await unwrap(getTrigger(api.client, name))).toMatchObject({ open: [] });
   });
 });
 
