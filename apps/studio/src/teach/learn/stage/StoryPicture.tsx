@@ -70,9 +70,13 @@ function comparisonOf({ scene, story, side }: StoryPictureProps) {
   const events = eventsOf(scene.rows.slice(0, scene.event), side);
   const ofStep = events.filter(({ turnIndex }) => turnIndex >= scene.script.messagesIndex);
   for (const key of new Set(ofStep.map((event) => event.key).toReversed())) {
-    const { comparison, accesses, race } = storyStateOf(story, events, key);
-    const last = comparison?.read ? accesses.at(-1) : race?.[1];
-    if (comparison && last && ofStep.includes(last.event)) return tableOf(comparison);
+    const lastWrite = events.findLastIndex((event) => event.key === key && event.kind === 'write');
+    // A later read of the result must not take away the table that the step's text explains.
+    for (const past of [events, events.slice(0, lastWrite + 1)]) {
+      const { comparison, accesses, race } = storyStateOf(story, past, key);
+      const last = comparison?.read ? accesses.at(-1) : race?.[1];
+      if (comparison && last && ofStep.includes(last.event)) return tableOf(comparison);
+    }
   }
   return undefined;
 }
