@@ -61,7 +61,7 @@ export interface KeyState<Access extends KeyAccess = KeyAccess> {
   /** The newest two writes, if neither has seen the other. */
   readonly race: readonly [Access, Access] | undefined;
   readonly lost: ReadonlySet<Access>;
-  /** The siblings that the last read has joined, or else the race. */
+  /** The siblings that the last read has joined, unless the put after it is in the race. */
   readonly comparison: KeyComparison | undefined;
   /** By worker: the writes that are not committed, newest first, and then the cache's copy. */
   readonly caches: ReadonlyMap<string, readonly Held[]>;
@@ -226,7 +226,9 @@ export function keyStateOf<Access extends KeyAccess>(
 
   function comparisonOf(): KeyComparison | undefined {
     const join = joinIn(accesses);
-    if (join === undefined) return race && { kind: 'concurrent', rows: byBadge(race.map(rowOf)) };
+    // A put that has missed another one is about that race, whatever its read has joined.
+    if (join === undefined || race?.some((write) => write === join.put))
+      return race && { kind: 'concurrent', rows: byBadge(race.map(rowOf)) };
     const known = puts.filter((put) => join.values.some((value) => writeOf(value) === put));
     const others = join.values.filter((value) => writeOf(value) === undefined).toReversed();
     const rows = byBadge([...others, ...known.map(rowOf)]);
