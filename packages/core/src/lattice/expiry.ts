@@ -14,8 +14,8 @@ import {
 } from './capsule.ts';
 import { clockOfWrites, isExpiry, registerOf } from './register-capsule.ts';
 
-/** Thirty years, so that a time such as `Date.now() + 1000` is refused as a duration. */
-export const TTL_MS_MAX = 30 * 365 * 24 * 60 * 60 * 1_000;
+/** Fifty years, so that a time such as `Date.now() + 1000` is refused as a duration. */
+export const TTL_MS_MAX = 50 * 365 * 24 * 60 * 60 * 1_000;
 
 /** Rounded up, so that no write expires early. */
 export const expiryAfter = (wallMs: number, ttlMs: number | undefined): number | undefined =>

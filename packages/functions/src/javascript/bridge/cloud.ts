@@ -45,7 +45,7 @@ import { asThrown, withCode } from './refusal.ts';
 import { callChange, inAsyncContext, inTurn } from './updates.ts';
 
 /** Must equal `TTL_MS_MAX` of core, which the bridge cannot import. */
-const TTL_MS_MAX = 30 * 365 * 24 * 60 * 60 * 1_000;
+const TTL_MS_MAX = 50 * 365 * 24 * 60 * 60 * 1_000;
 
 /** Bounded because all keys of a get are arguments of one call into the host. */
 const KEYS_PER_GET_MAX = 10_000;
@@ -185,7 +185,7 @@ function send(slot: number, line: number, to: unknown, message: unknown): Promis
 function ttlOf(call: string, { ttlMs }: Options): number | undefined {
   if (ttlMs === undefined || isCount(ttlMs, TTL_MS_MAX)) return ttlMs;
   throw new TypeErrorConstructor(
-    `${call}: ttlMs must be a whole number of milliseconds, from 1 to 30 years. It is a ` +
+    `${call}: ttlMs must be a whole number of milliseconds, from 1 to 50 years. It is a ` +
       'duration, and not a time.',
   );
 }

@@ -37,7 +37,7 @@ function Expiry({ form, edit }: Pick<PanelProps<'put'>, 'form' | 'edit'>) {
           placeholder="never"
           ms={form.ttlMs}
           isPositive
-          longest={{ ms: TTL_MS_MAX, text: '30 years' }}
+          longest={{ ms: TTL_MS_MAX, text: '50 years' }}
           onChange={(ttlMs, isTyped) => {
             setEmptied(ttlMs === undefined);
             edit({ ...form, ttlMs }, isTyped ? 'typed' : undefined);
