@@ -21,3 +21,4 @@ export {
   migrateResponseRule,
   migrateTrigger,
 } from './definitions/stored-definitions.ts';
+export { withLevelOrigin } from './definitions/flushing-functions.ts';

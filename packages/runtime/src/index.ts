@@ -184,6 +184,8 @@ export {
 export type { EventSink } from './ports/event-sink.ts';
 export type {
   CallListener,
+  EarlierClock,
+  Repeatable,
   FunctionCall,
   NextCall,
   FunctionHost,
@@ -384,3 +386,10 @@ export { earlyPathsIn, sentPathOf } from './idempotency/early-values.ts';
 export { functionUse, type FunctionUse } from './protocol/values/function-use.ts';
 export { ENDED_BEFORE_INTENT } from './ports/fetch-service.ts';
 export { isUnknownOutcome } from './messaging/repeated-write.ts';
+export {
+  addClocks,
+  type CallClocks,
+  callClocks,
+  clockReadings,
+  type ClockReadings,
+} from './protocol/values/clock-readings.ts';

@@ -278,8 +278,14 @@ export class FolderBundle {
 
   /** The bundle as JSON. */
   get text() {
+    const { consistency } = this.#reader.object(SETTINGS_FILE);
+    const withLevel = (/** @type {string} */ dag) =>
+      consistency === undefined || 'consistency' in JSON.parse(dag)
+        ? dag
+        : withFields(dag, { consistency });
     const lists = Object.entries(this.lists).map(
-      ([list, items]) => `"${list}":[${items.join(',')}]`,
+      ([list, items]) =>
+        `"${list}":[${(list === 'dags' ? items.map(withLevel) : items).join(',')}]`,
     );
     const forServer = passedOnOf(this.#reader.object(SETTINGS_FILE));
     return withFields(`{"stormglass":${BUNDLE_FORMAT},${lists.join(',')}}`, forServer);
@@ -321,6 +327,7 @@ export class FolderBundle {
       timeoutMs,
       memoryMb,
       ...settingsOf(own),
+      consistency: own['consistency'] ?? reader.object(SETTINGS_FILE)['consistency'],
       ...passedOnOf(own),
       env:
         tableOf(

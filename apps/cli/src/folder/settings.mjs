@@ -12,7 +12,15 @@ import { FolderReader } from './folder-reader.mjs';
  * @property {Record<string, unknown>} env
  */
 
-const FIELDS = ['project', 'exclusive', 'functions', 'env', 'environments', '$schema'];
+const FIELDS = [
+  'project',
+  'exclusive',
+  'consistency',
+  'functions',
+  'env',
+  'environments',
+  '$schema',
+];
 /** The settings that pass between this file and the server as they are. A test holds them to core. */
 export const SETTING_NAMES = [
   'runName',
@@ -20,6 +28,7 @@ export const SETTING_NAMES = [
   'onFailure',
   'limits',
   'onMismatch',
+  'consistency',
   'needs',
   'streamFetch',
   'idempotencyKeys',

@@ -93,9 +93,13 @@ export async function renewMarks(
   const { folder, generation } =
     typeof last === 'string' ? { folder: randomUUID(), generation: 0 } : last;
   const mark = { folder, generation: generation + 1, storageNodes: nodes.length };
-  const save = ({ name, file, store }: OpenStore): Promise<void> =>
-    store.save([markEntry({ ...mark, name, fileBytes: sizeOf(file) }, format)]);
-  // Reserve first, so that the recorded size includes any growth for the mark itself.
+  const save = async (opened: OpenStore): Promise<void> => {
+    const { name, file, store } = opened;
+    const fileBytes = sizeOf(file);
+    await store.save([markEntry({ ...mark, name, fileBytes }, format)]);
+    // Saving the mark may have grown the file. Its loss of that part would otherwise go unnoticed.
+    if (sizeOf(file) > fileBytes) await save(opened);
+  };
   for (const { store } of [own, ...nodes]) store.reserve(MARK_ROOM_BYTES);
   await Promise.all(nodes.map(save));
   await save(own);

@@ -44,6 +44,16 @@ export const functionFinished = z.object({
     })
     .optional(),
   retry,
+  /**
+   * The function's readings of the clock, up to the 64th change: each time in milliseconds since 1970,
+   * and how many readings in a row gave it.
+   */
+  clock: z
+    .array(z.tuple([z.number(), z.number()]).readonly())
+    .readonly()
+    .optional(),
+  /** The function may have drawn UUIDs or random numbers, which are derived from the run's seed. */
+  usedSeed: z.literal(true).optional(),
   /** A wait has timed out, and takes its edges for that. */
   timedOut: z.literal(true).optional(),
   /** The attempt has dropped the writes that were made at this path or below it, apart from `flushed`. */

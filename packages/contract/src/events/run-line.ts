@@ -43,7 +43,7 @@ export const lineEvents: Readonly<Record<string, LineEvent>> = {
   s: { kind: 'function.started', fields: `${OF_NODE} function arguments retry dag items given` },
   f: {
     kind: 'function.finished',
-    fields: `${OF_NODE} function durationUs status result error retry`,
+    fields: `${OF_NODE} function durationUs status result error retry clock usedSeed`,
   },
   k: { kind: 'function.skipped', fields: `${OF_NODE} because parameter from` },
   t: {

@@ -4,6 +4,7 @@
  */
 import * as z from 'zod';
 import {
+  allLevels,
   annotationRules,
   type DagSettings,
   type FunctionSettings,
@@ -63,6 +64,10 @@ export const dagSettings = {
 
 export const functionSettings = {
   ...sharedSettings,
+  consistency: z
+    .enum(allLevels)
+    .optional()
+    .describe('The level of its own runs. A run at a weaker level may not call it.'),
   needs: z
     .array(label)
     .max(NEEDS_MAX)
@@ -135,6 +140,7 @@ export const shownDagSettings = {
 
 export const shownFunctionSettings = {
   ...shownSharedSettings,
+  consistency: z.enum(allLevels).optional(),
   /** It runs only on a machine that has all these labels. */
   needs: z.array(z.string()).optional(),
   /** A fetched body of any type streams. */

@@ -12,4 +12,6 @@ const UNRELEASED: readonly (readonly [path: readonly string[], value: unknown])[
 
 /** The path of the first field of this body that has an unreleased value, as `failure.status`. */
 export const unreleasedFieldOf = (body: object): string | undefined =>
-  UNRELEASED.find(([path, value]) => valueAtSteps(body, path) === value)?.[0].join('.');
+  'source' in body && valueAtSteps(body, ['consistency']) !== undefined
+    ? 'consistency'
+    : UNRELEASED.find(([path, value]) => valueAtSteps(body, path) === value)?.[0].join('.');

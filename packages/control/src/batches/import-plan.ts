@@ -5,6 +5,8 @@
 import type { BundleImported, ConflictChoice, DagWarning } from '@stormglass/contract';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import {
+  belongsToLayout,
+  checkDagLevel,
   type Dag,
   dagsCalledBy,
   describeDagProblem,
@@ -12,7 +14,6 @@ import {
   type Failure,
   type FunctionDefinition,
   functionsCalledBy,
-  belongsToLayout,
   type Result,
   succeed,
   validateDag,
@@ -359,6 +360,8 @@ export class ImportPlan {
       if (draft.nodes.length === 0) return { ...emptyDag, dag };
       const [problem] = validateDag(draft, this.#functionAfter, this.#dagAfter);
       if (problem !== undefined) return { ...problem, detail: describeDagProblem(problem), dag };
+      const unclear = checkDagLevel(draft, { function: this.#functionAfter, dag: this.#dagAfter });
+      if (unclear !== undefined) return { ...unclear, dag };
     }
     return undefined;
   }

@@ -19,10 +19,14 @@ import {
   breaksDag,
   calleeKindOf,
   calleeOf,
+  checkDagLevel,
+  checkHandler,
+  type ConsistencyLevel,
   type Dag,
   type DagNode,
   type DagProblem,
   dagsCalledBy,
+  DEFAULT_LEVEL,
   describeDagProblem,
   fail,
   type Failure,
@@ -35,7 +39,6 @@ import {
   oneAtATime,
   type OnFailure,
   type Precondition,
-  checkHandler,
   requestsPortOf,
   type Result,
   signaturesOf,
@@ -52,6 +55,7 @@ import {
   type BroughtDefinitions,
   type Codec,
   ignoreRefusal,
+  speaks,
   storedDag,
   storedFunction,
 } from '@stormglass/runtime';
@@ -75,6 +79,8 @@ import { handlerInUse, kindOf, checkOnFailure } from './handlers.ts';
 import { type Lookup, reachOf } from './invoked-names.ts';
 import { checkRunLimits } from './limit-paths.ts';
 import { checkNewFields } from '../service/upgrade.ts';
+import { levelOfRun } from './level-of-run.ts';
+import { withLevelOrigin } from '@stormglass/migrations';
 
 const { prefix: RENAME_KEY, schema: renameIntent } = RECORDS.rename;
 const RENAME_BYTES_MIN = 64 * 1024;
@@ -181,7 +187,10 @@ export class Catalog {
       {
         all: registry.functions,
         find: registry.function,
-        changeOf: (definition) => ({ type: 'put-function', definition }),
+        changeOf: (definition) => ({
+          type: 'put-function',
+          definition: withLevelOrigin(definition),
+        }),
         parse: (stored) => storedFunction.parse(stored),
       },
       cluster,
@@ -252,7 +261,7 @@ export class Catalog {
       const saved = new Map(
         functions.map(({ draft, continues }) => {
           const stamp = this.#stampAfter(this.functions.named(draft.name), continues);
-          return [draft.name, { ...draft, ...stamp, nonce, actor }];
+          return [draft.name, withLevelOrigin({ ...draft, ...stamp, nonce, actor })];
         }),
       );
       const savedDags = new Map<string, Dag>();
@@ -313,7 +322,8 @@ export class Catalog {
     return (
       this.checkNewFields(draft) ??
       this.checkOnFailure(draft) ??
-      checkRunLimits(draft, this.lookup())
+      checkRunLimits(draft, this.lookup()) ??
+      ('nodes' in draft ? checkDagLevel(draft, this.lookup()) : undefined)
     );
   }
 
@@ -384,12 +394,14 @@ export class Catalog {
   /** The saved DAGs that would stop working if these definitions replaced the ones with the same names. */
   brokenBy(next: Pick<Changes, 'functions'> & Partial<Changes>): readonly string[] {
     const before = signaturesOf(this.functions.named, this.dags.named);
-    const after = signaturesOf(
-      (name) => next.functions.get(name) ?? this.functions.named(name),
-      (name) => next.dags?.get(name) ?? this.dags.named(name),
-    );
+    const find = {
+      function: (name: string) => next.functions.get(name) ?? this.functions.named(name),
+      dag: (name: string) => next.dags?.get(name) ?? this.dags.named(name),
+    };
+    const after = signaturesOf(find.function, find.dag);
     const breaks = (dag: Dag): boolean =>
       breaksDag(dag, before, after) ||
+      (!!checkDagLevel(dag, find) && !checkDagLevel(dag, this.lookup())) ||
       (!checkHandler(dag.onFailure, before) && !!checkHandler(dag.onFailure, after));
     return this.dags.all().flatMap((dag) => (breaks(dag) ? dag.name : []));
   }
@@ -432,12 +444,22 @@ export class Catalog {
 
   /** Finds definitions by their current names. Definitions sent with a request take precedence. */
   lookup(brought?: BroughtDefinitions): Lookup {
-    if (brought === undefined) return { function: this.functions.named, dag: this.dags.named };
+    const { protocol } = this.#cluster.machines.view();
+    const defaultLevel = speaks('default-level', protocol) ? DEFAULT_LEVEL : 'lww';
+    if (brought === undefined)
+      return { function: this.functions.named, dag: this.dags.named, defaultLevel };
     const functions = new Map(brought.functions.map((fn) => [fn.name, fn]));
     return {
       function: (name) => functions.get(name) ?? this.functions.named(name),
       dag: (name) => brought.dags.find((dag) => dag.name === name) ?? this.dags.named(name),
+      defaultLevel,
     };
+  }
+
+  /** The level that the record of a run shows, even if the run is refused. */
+  levelOf(target: InvocationTarget, requested?: ConsistencyLevel): ConsistencyLevel {
+    const level = levelOfRun(this.lookup(), target, requested);
+    return level.ok ? level.value : (requested ?? DEFAULT_LEVEL);
   }
 
   #all(): readonly Definition[] {

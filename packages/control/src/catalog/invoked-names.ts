@@ -4,6 +4,7 @@
  */
 import {
   codeTextsOf,
+  type ConsistencyLevel,
   type Dag,
   dagsCalledBy,
   type FunctionDefinition,
@@ -17,6 +18,8 @@ import type { FunctionDraft } from './drafts.ts';
 export interface Lookup {
   readonly function: (name: string) => FunctionDefinition | undefined;
   readonly dag: (name: string) => Dag | undefined;
+  /** Absent for the usual default. */
+  readonly defaultLevel?: ConsistencyLevel | undefined;
 }
 
 /** Shared code may have `cloud` under any name. */

@@ -5,22 +5,22 @@
 import {
   assert,
   canonicalJson,
+  checkDeclaredAnswer,
   type Dag,
   type DagEdge,
+  DEFAULT_LEVEL,
   hasWaits,
-  invocationLevel,
   isErrorEdge,
+  isRoundlessPath,
   isTimeoutEdge,
   isWaitPath,
   levelTraits,
   nodePathOf,
   outerPathsOf,
-  checkDeclaredAnswer,
   sinksOf,
   takenEdges,
   topNodeOf,
   waitAnswersOf,
-  isRoundlessPath,
 } from '@stormglass/core';
 import {
   type ArgumentMap,
@@ -211,7 +211,7 @@ function incompatibilityOfAnswers({ now }: Move, outcomes: GivenOutcomes): strin
 
 function incompatibilityOfSettings({ run, before, now, target }: Move): string | undefined {
   const { consistency: level, request } = run;
-  const [was, is] = [before, now].map(({ dag }) => invocationLevel(undefined, dag));
+  const [was, is] = [before, now].map(({ dag }) => dag.consistency ?? DEFAULT_LEVEL);
   if (was !== is && is !== level)
     return `The level has changed to ${is}, and the run is at ${level}.`;
   const isValidating = (dag: Dag | undefined): boolean =>

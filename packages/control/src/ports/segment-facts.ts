@@ -2,7 +2,7 @@
  * Reads a segment's stored records, for a run that continues or ends while no scheduler has it.
  */
 import type { InvocationId } from '@stormglass/core';
-import type { ResponseRecord, SegmentRequests, SentKeys } from '@stormglass/runtime';
+import type { CallClocks, ResponseRecord, SegmentRequests, SentKeys } from '@stormglass/runtime';
 
 export interface SegmentFacts {
   readonly sentBy: (segment: InvocationId) => SentKeys | undefined;
@@ -13,6 +13,8 @@ export interface SegmentFacts {
   ) =>
     | { readonly all: readonly ResponseRecord[]; readonly nextTry: number | undefined }
     | undefined;
+  /** The clock readings that led up to the segment's answered unsafe requests. */
+  readonly clocksOf: (segment: InvocationId) => CallClocks | undefined;
   /** The path of a shielded node that the segment has begun. */
   readonly shieldOf: (segment: InvocationId) => string | undefined;
   /** Saves the records of a call that has become this accepted run. Resolves with whether all are durable. */

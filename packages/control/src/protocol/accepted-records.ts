@@ -4,6 +4,7 @@
 import { allLevels, mismatchRules } from '@stormglass/core';
 import { migrateConcern, migrateFetchOutcome, migrateSavedAnswer } from '@stormglass/migrations';
 import {
+  callClocks,
   hold,
   keyedRequest,
   requestClaim,
@@ -182,6 +183,8 @@ export const acceptedInvocation = z.object({
   startedAtMs: z.number(),
   /** As in the run's record. */
   nominalStartMs: z.number().optional(),
+  /** Sealed like the arguments. Absent if the run's random numbers are not repeated. */
+  seed: z.string().optional(),
   consistency: z.enum(allLevels),
   trigger: z.string().optional(),
   /** The run's name, sealed like the arguments. When the run ends, it is saved as the history shows it. */
@@ -383,6 +386,7 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
         )
         .readonly()
         .optional(),
+      clocks: callClocks.optional(),
       keyed: z.object({ attempt: z.string(), request: keyedRequest }).optional(),
     })
     .optional(),

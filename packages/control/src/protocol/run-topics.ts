@@ -11,6 +11,7 @@ import {
   succeed,
 } from '@stormglass/core';
 import {
+  callClocks,
   earlierAttempts,
   type InvocationAnswer,
   loadedParts,
@@ -250,6 +251,7 @@ const handling = z.object({
   onFailure: z.object({ function: z.string().optional(), dag: z.string().optional() }),
   /** Port → JSON text. */
   values: z.map(z.string(), z.string()).readonly(),
+  /** Only a controller of the last release reads it. */
   consistency,
   depth: z.number(),
   /** The session token of the last checkpoint. */
@@ -319,6 +321,8 @@ const assignment = z.object({
   /** Whether the controller has responses to requests that this invocation sent earlier. */
   hasResponses: z.boolean().optional(),
   tryNumber: z.number().optional(),
+  seed: z.string().optional(),
+  clocks: callClocks.optional(),
   shield: z.string().optional(),
 });
 export type Assignment = z.infer<typeof assignment>;

@@ -5,7 +5,6 @@ import {
   checkBlockForm,
   type ConsistencyLevel,
   fail,
-  invocationLevel,
   type MismatchRule,
   planDag,
   plannedFunction,
@@ -22,6 +21,7 @@ import type { Catalog } from '../catalog/catalog.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
 import type { BoundGiven } from './bind-given.ts';
+import { levelOfRun } from '../catalog/level-of-run.ts';
 
 export interface RunOptions {
   readonly consistency?: ConsistencyLevel | undefined;
@@ -53,10 +53,11 @@ const requestOf = (
   target: InvocationTarget,
   args: ArgumentMap,
   options: RunOptions,
+  consistency: ConsistencyLevel,
 ): BoundRequest => ({
   target,
   arguments: args,
-  consistency: invocationLevel(options.consistency, target.kind === 'dag' ? target.dag : undefined),
+  consistency,
   sessionToken: options.session,
   store: options.store,
   // A queued invocation keeps the timeout with which it was accepted, even if its DAG changes.
@@ -66,13 +67,8 @@ const requestOf = (
   ...(options.onMismatch && { onMismatch: options.onMismatch }),
 });
 
-const withEarlierRun = (
-  request: BoundRequest,
-  options: RunOptions,
-  given: BoundGiven,
-): BoundRequest => ({
+const withEarlierRun = (request: BoundRequest, given: BoundGiven): BoundRequest => ({
   ...request,
-  consistency: options.consistency ?? given.consistency ?? request.consistency,
   firstRun: given.firstRun,
   nominalStartMs: given.nominalStartMs,
   family: given.family,
@@ -102,10 +98,13 @@ const bindDag: Bind = (catalog, name, rawBody, options, brought, given) => {
     });
     if (refusal !== undefined) return fail({ ...refusal, node });
   }
-  const request = requestOf({ kind: 'dag', dag }, bound.value, options);
+  const target = { kind: 'dag', dag } as const;
+  const level = levelOfRun(find, target, options.consistency ?? given?.consistency);
+  if (!level.ok) return level;
+  const request = requestOf(target, bound.value, options, level.value);
   if (given === undefined) return succeed(request);
   return succeed({
-    ...withEarlierRun(request, options, given),
+    ...withEarlierRun(request, given),
     given: given.given,
     only: given.only,
     arguments: new Map([...given.unused, ...bound.value]),
@@ -113,7 +112,8 @@ const bindDag: Bind = (catalog, name, rawBody, options, brought, given) => {
 };
 
 const bindFunction: Bind = (catalog, name, rawBody, options, brought, given) => {
-  const definition = catalog.lookup(brought).function(name) ?? catalog.functions.find(name);
+  const find = catalog.lookup(brought);
+  const definition = find.function(name) ?? catalog.functions.find(name);
   if (definition === undefined) {
     const detail = `No function is called ${name}. PUT /api/v1/functions/${name} first.`;
     return fail(
@@ -128,8 +128,11 @@ const bindFunction: Bind = (catalog, name, rawBody, options, brought, given) => 
   const values = brought === undefined ? bound.value.get(definition.name) : undefined;
   const refusal = values && checkBlockForm(name, values, () => plannedFunction(definition));
   if (refusal !== undefined) return fail(refusal);
-  const request = requestOf({ kind: 'function', name: definition.name }, bound.value, options);
-  return succeed(given === undefined ? request : withEarlierRun(request, options, given));
+  const target = { kind: 'function', name: definition.name } as const;
+  const level = levelOfRun(find, target, options.consistency ?? given?.consistency);
+  if (!level.ok) return level;
+  const request = requestOf(target, bound.value, options, level.value);
+  return succeed(given === undefined ? request : withEarlierRun(request, given));
 };
 
 export const bindTarget = { dag: bindDag, function: bindFunction } as const;

@@ -13,6 +13,7 @@ import type { SegmentFacts } from '../ports/segment-facts.ts';
 import { storedResponse } from '../protocol/accepted-records.ts';
 import type { Failure, InvocationId } from '@stormglass/core';
 import {
+  type CallClocks,
   type Codec,
   failureOfRefusal,
   type FetchOutcome,
@@ -31,6 +32,7 @@ import { BUG } from '../runs/invocation-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import { KeyedRecords } from './keyed-records.ts';
 import { archivedRequestText } from './request-record.ts';
+import { AnsweredClocks } from './answered-clocks.ts';
 
 const PREFIX = RECORDS.responses.prefix;
 const ALL = { limit: Number.MAX_SAFE_INTEGER, onDamaged: () => undefined };
@@ -130,6 +132,7 @@ interface Facts {
   readonly lists: SentLists;
   readonly requests: SentRequests;
   readonly keyed: KeyedRecords;
+  readonly clocks: AnsweredClocks;
   shield?: string | undefined;
 }
 
@@ -178,6 +181,10 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
 
   keyedOf(id: InvocationId): KeyedRecords | undefined {
     return this.#facts.get(id)?.keyed;
+  }
+
+  clocksOf(id: InvocationId): CallClocks | undefined {
+    return this.#facts.get(id)?.clocks.all();
   }
 
   shieldOf(id: InvocationId): string | undefined {
@@ -282,11 +289,13 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
       lists: new SentLists(),
       requests: new SentRequests(),
       keyed: new KeyedRecords(),
+      clocks: new AnsweredClocks(),
     };
     this.#facts.set(id, facts);
     facts.lists.noteSaved(records);
     facts.requests.note(records);
     facts.keyed.note(records);
+    facts.clocks.note(records);
     facts.shield ??= records.find(({ shield }) => shield !== undefined)?.shield;
   }
 

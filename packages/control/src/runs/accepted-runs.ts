@@ -455,6 +455,7 @@ export class AcceptedRuns {
         ...(checked && { program: { ...this.programs.renumbered(checked), isOnlyForNodes: true } }),
         requestLog: this.handlers.requestLogBefore(run),
         shield: this.#deps.facts?.shieldOf(segmentIdOfRun(run)),
+        clocks: this.#deps.facts?.clocksOf(segmentIdOfRun(run)),
         tryNumber: this.#deps.facts?.keyedOf(segmentIdOfRun(run))?.nextTry,
         ...(this.answers.isOnlyForRecovery(run) && { savesCheckpoint: true }),
       };

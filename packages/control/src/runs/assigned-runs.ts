@@ -11,7 +11,7 @@ import {
   CANCEL_ASSIGNED,
   LIST_ASSIGNED,
 } from '../protocol/run-topics.ts';
-import type { Failure, InvocationId } from '@stormglass/core';
+import { DEFAULT_LEVEL, type Failure, type InvocationId } from '@stormglass/core';
 import {
   differingParts,
   ENDED_ATTEMPTS_MAX,
@@ -124,7 +124,7 @@ export class AssignedRuns {
     const { attempts = 0, failure } = this.#ended.get(id) ?? {};
     if (assignment.mustNotStart === true)
       return {
-        ...failedAnswer({ id, consistency: assignment.consistency ?? 'lww' }, NOT_STARTED),
+        ...failedAnswer({ id, consistency: assignment.consistency ?? DEFAULT_LEVEL }, NOT_STARTED),
         attempts,
       };
     const isAhead = failure !== undefined && attempts > (assignment.earlier?.attempts ?? 0);
@@ -154,7 +154,7 @@ export class AssignedRuns {
   }
 
   async #earlierAnswer(assignment: Assignment): Promise<AssignedAnswer | undefined> {
-    const { invocation: id, identity, consistency = 'lww' } = assignment;
+    const { invocation: id, identity, consistency = DEFAULT_LEVEL } = assignment;
     const failed = (failure: Failure): InvocationAnswer =>
       failedAnswer({ id, consistency }, failure);
     this.#lookingUp += 1;

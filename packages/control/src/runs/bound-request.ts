@@ -46,6 +46,8 @@ export interface BoundRequest extends Omit<
   | 'hasResponses'
   | 'tryNumber'
   | 'shield'
+  | 'seed'
+  | 'clocks'
   | 'recordsOnlyWrites'
   | 'sharesKey'
   | 'savesCheckpoint'
@@ -108,7 +110,7 @@ export const withFreshSession = <T extends Pick<InvocationRequest, 'depth'>>(req
 export function savedOf(
   { seal }: RunMasking,
   bound: BoundRequest,
-  { id, startedAtMs, ordinal, program }: Arrival,
+  { id, startedAtMs, ordinal, program, seed }: Arrival,
   identity: RequestIdentity,
 ): Run['saved'] {
   const {
@@ -141,6 +143,7 @@ export function savedOf(
     program: program.text,
     startedAtMs,
     ...(nominalStartMs !== undefined && { nominalStartMs }),
+    ...(seed !== undefined && { seed: seal(seed) }),
     consistency,
     ...(name !== undefined && { name: changeName(name, seal) }),
     trigger,
@@ -190,6 +193,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     consistency: saved.consistency,
     startedAtMs: saved.startedAtMs,
     nominalStartMs: saved.nominalStartMs,
+    seed: saved.seed && masking.unseal(saved.seed),
     // A run that ended before a restart counts as traced, so that its trace reports the events as lost.
     traced: request?.trace ?? true,
     answer: undefined,
@@ -220,7 +224,10 @@ export function segmentRequestOf(
   // Without attempts there is nothing to continue from, and the trace begins with the first one.
   const { attempts = 0, failure, lostValidations } = segmentOf(run)?.retry ?? {};
   return {
-    ...requestOf(context, segmentIdOfRun(run), bound, request.identity, nominalStartOf(run.saved)),
+    ...requestOf(context, segmentIdOfRun(run), bound, request.identity, {
+      nominalStartMs: nominalStartOf(run.saved),
+      seed: run.saved.seed && context.masking.unseal(run.saved.seed),
+    }),
     program,
     isAccepted: true,
     ...(sharesDeliveryKey(run) && { sharesKey: true }),
@@ -235,7 +242,7 @@ export function requestOf(
   invocation: InvocationId,
   request: BoundRequest,
   identity: RequestIdentity | undefined,
-  nominalStartMs: number,
+  { nominalStartMs, seed }: Pick<InvocationRequest, 'nominalStartMs' | 'seed'>,
 ): InvocationRequest {
   const { signer } = cluster;
   const { sessionToken: signed, isTokenBinding } = request;
@@ -248,6 +255,7 @@ export function requestOf(
     invocation,
     identity,
     nominalStartMs,
+    seed,
     recordsOnlyWrites: request.usesUpKey && identity && true,
     target: nameOf(request.target),
     sessionToken: sessionToken === undefined ? undefined : signer.verify(sessionToken),

@@ -146,7 +146,10 @@ export class SynchronousCalls {
       const requestLog = handlers.requestLogOf(request);
       const logged = requestLog === request.requestLog ? request : { ...request, requestLog };
       const invoked = await cluster.gateway.invokeUnlocked(
-        requestOf(this.#deps, id, logged, identity, nominalStartOf(record)),
+        requestOf(this.#deps, id, logged, identity, {
+          nominalStartMs: nominalStartOf(record),
+          seed: record.seed,
+        }),
       );
       if (request.warnings !== undefined && invoked.invocation === id)
         this.#accepted.warnInLog(request.warnings, invoked);

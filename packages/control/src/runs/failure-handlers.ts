@@ -337,8 +337,7 @@ export class FailureHandlers {
     const { catalog, masking, bindHandler } = this.#deps;
     const id = handlerIdOf(failed);
     const target = catalog.handlerOf(onFailure);
-    const own = target.kind === 'dag' ? target.dag.consistency : undefined;
-    const consistency = own ?? inherited.consistency;
+    const consistency = catalog.levelOf(target);
     const origin = {
       target,
       consistency,

@@ -41,6 +41,8 @@ export interface InvocationRecord {
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
   readonly nominalStartMs?: RunRecord['nominalStartMs'];
+  /** The secret from which the run's UUIDs and random numbers are derived. No route may return it. */
+  readonly seed?: string | undefined;
   readonly traced: boolean;
   /** Characters of JSON text that arguments and answer hold. */
   readonly weight: number;
@@ -63,7 +65,7 @@ export interface InvocationRecord {
 /** Assigned when an invocation arrives. An accepted invocation keeps it across a restart. */
 export type Arrival = Pick<
   InvocationRecord,
-  'id' | 'startedAtMs' | 'ordinal' | 'program' | 'firstBlock'
+  'id' | 'startedAtMs' | 'ordinal' | 'program' | 'firstBlock' | 'seed'
 >;
 
 export const BUG: Failure = {

@@ -7,7 +7,6 @@ import {
   fail,
   type Failure,
   type InvocationId,
-  invocationLevel,
   type MachineId,
   type Result,
   SPACE_LIMITS,
@@ -244,7 +243,7 @@ export class InvocationService {
     { trigger, consistency: asked }: { trigger: string; consistency: ConsistencyLevel | undefined },
     failure: Failure,
   ): void {
-    const consistency = invocationLevel(asked, target.kind === 'dag' ? target.dag : undefined);
+    const consistency = this.#deps.catalog.levelOf(target, asked);
     const origin = { target, consistency, trigger };
     const showInMemory = (): void => {
       const request = { ...origin, arguments: new Map(), trace: true };
@@ -272,7 +271,7 @@ export class InvocationService {
     known?: Partial<Pick<BoundRequest, 'arguments' | 'depth'>>,
   ): Promise<void> {
     const { table, handlers } = this.accepted;
-    const { program, firstBlock, ...arrival } = this.#records.arrive(id, origin);
+    const { program, firstBlock, seed: _seed, ...arrival } = this.#records.arrive(id, origin);
     const answer = failedAnswer({ id, ...origin }, failure);
     const saved = { ...origin, ...arrival, program: program.text, arguments: new Map(), answer };
     const request = { ...origin, trace: true, arguments: new Map(), ...known };

@@ -2,7 +2,13 @@
  * Keeps the definitions that waiting runs started with, regardless of later catalog changes. The runs of one
  * program share a copy, which is deleted some time after the last of them has ended.
  */
-import { type Dag, type InvocationId, must, type OnFailure } from '@stormglass/core';
+import {
+  type ConsistencyLevel,
+  type Dag,
+  type InvocationId,
+  must,
+  type OnFailure,
+} from '@stormglass/core';
 import { type BroughtDefinitions, type Codec, ignoreRefusal } from '@stormglass/runtime';
 import type { Lookup } from '../catalog/invoked-names.ts';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -31,6 +37,7 @@ export interface RunCatalog {
     target: InvocationTarget,
     drafts?: BroughtDefinitions,
   ) => OnFailure | undefined;
+  readonly levelOf: (target: InvocationTarget, requested?: ConsistencyLevel) => ConsistencyLevel;
   readonly handlerOf: (onFailure: OnFailure) => InvocationTarget;
   readonly takesRequests: (onFailure: OnFailure | undefined) => boolean;
   readonly limitedOf: (target: InvocationTarget) => Limited | undefined;

@@ -22,6 +22,7 @@ import {
   RESULT_CHARACTERS_RETAINED_MAX,
 } from './invocation-record.ts';
 import { shownName } from './run-names.ts';
+import type { ControlPorts } from '../ports/ports.ts';
 
 interface RecordsDependencies {
   readonly cluster: ControlCluster;
@@ -35,6 +36,16 @@ interface RecordsDependencies {
   readonly history: RunRecorder;
   readonly masking: RunMasking;
   readonly nowMs: () => number;
+}
+
+/** 150 random bits. Five parts are faster than three, since V8 formats small integers much faster. */
+function newSeed(random: ControlPorts['random']): string {
+  let seed = '';
+  for (let part = 0; part < 5; part += 1)
+    seed += Math.floor(random.next() * 2 ** 30)
+      .toString(32)
+      .padStart(6, '0');
+  return seed;
 }
 
 const ORDINAL_EPOCH_MS = startOfYearMs(2020);
@@ -89,11 +100,12 @@ export class RunRecords {
   }
 
   arrive(id: InvocationId, request: Pick<BoundRequest, 'target' | 'definitions'>): Arrival {
-    const { catalog, history, nowMs } = this.#deps;
+    const { catalog, history, nowMs, cluster } = this.#deps;
     const startedAtMs = Math.floor(nowMs());
     const ordinal = this.nextOrdinal(startedAtMs);
     const program = catalog.programOf(request.target, request.definitions);
-    return { id, startedAtMs, ordinal, program, firstBlock: history.addStart(id, ordinal) };
+    const firstBlock = history.addStart(id, ordinal);
+    return { id, startedAtMs, ordinal, program, firstBlock, seed: newSeed(cluster.ports.random) };
   }
 
   /** Microseconds since 2020, increased where needed to be strictly increasing, even across restarts. */
@@ -112,7 +124,7 @@ export class RunRecords {
 
   track(
     request: BoundRequest,
-    { id, startedAtMs, ordinal, program, firstBlock }: Arrival,
+    { id, startedAtMs, ordinal, program, firstBlock, seed }: Arrival,
   ): InvocationRecord {
     const record: InvocationRecord = {
       id,
@@ -131,6 +143,7 @@ export class RunRecords {
       consistency: request.consistency,
       startedAtMs,
       nominalStartMs: request.nominalStartMs,
+      seed,
       traced: request.trace,
       answer: undefined,
       isDuplicate: false,

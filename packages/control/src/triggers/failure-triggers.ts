@@ -5,7 +5,7 @@
  * One atomic write turns saved notices into counts, and another turns a count into a run. So a crash neither
  * loses a failure of an accepted run nor counts it twice.
  */
-import { errorOfFailure, type InvocationId, invocationLevel, MAIN_SPACE } from '@stormglass/core';
+import { errorOfFailure, type InvocationId, MAIN_SPACE } from '@stormglass/core';
 import { ignoreRefusal } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Catalog } from '../catalog/catalog.ts';
@@ -371,10 +371,7 @@ export class FailureTriggers {
       const { kind, ...named } = trigger.target;
       const found = catalog.targetOf(makeProgram(kind, { ...named, version: 0 }, []));
       const target = found ?? { kind: 'function', name: named.name };
-      const consistency = invocationLevel(
-        trigger.consistency,
-        target.kind === 'dag' ? target.dag : undefined,
-      );
+      const consistency = catalog.levelOf(target, trigger.consistency);
       await invocations.recordFailed(
         id,
         { target, consistency, trigger: trigger.name, note },

@@ -6,7 +6,6 @@ import {
   backOffMs,
   canonicalJson,
   fail,
-  invocationLevel,
   Limiter,
   localName,
   MAIN_SPACE,
@@ -419,15 +418,7 @@ export class NoteRuns {
       : `the trigger ${this.#byId.get(note.trigger)?.name ?? note.trigger}`;
   }
 
-  #planOfStart({
-    name,
-    values,
-    by,
-    order,
-    sentAtMs,
-    consistency: starters,
-    atMs,
-  }: StartNote): Plan {
+  #planOfStart({ name, values, by, order, sentAtMs, atMs }: StartNote): Plan {
     const { catalog, cluster } = this.#deps;
     const found = this.#startedBy(name);
     const dag = found !== undefined && 'nodes' in found ? found : undefined;
@@ -436,7 +427,7 @@ export class NoteRuns {
       : { kind: 'function', name: found?.name ?? name };
     const origin = {
       target,
-      consistency: dag?.consistency ?? starters,
+      consistency: catalog.levelOf(target),
       note: { by, order, sentAtMs },
     };
     const bound = bindValues(catalog, target, values);
@@ -456,10 +447,7 @@ export class NoteRuns {
     const { kind, ...named } = trigger.target;
     const found = catalog.targetOf(makeProgram(kind, { ...named, version: 0 }, []));
     const target = found ?? { kind: 'function', name: named.name };
-    const consistency = invocationLevel(
-      trigger.consistency,
-      target.kind === 'dag' ? target.dag : undefined,
-    );
+    const consistency = catalog.levelOf(target, trigger.consistency);
     const origin = {
       target,
       consistency,

@@ -1,7 +1,6 @@
 import type { Dag } from '@stormglass/core';
 import { expect, test, vi } from 'vitest';
-import type { Catalog } from '../catalog/catalog.ts';
-import { lookupIn, openPortsOf } from './open-ports.ts';
+import { openPortsOf } from './open-ports.ts';
 
 test('a sub-DAG is searched for handlers once, however many paths lead to it', () => {
   const isHandler = vi.fn<() => boolean>(() => false);
@@ -17,10 +16,7 @@ test('a sub-DAG is searched for handlers once, however many paths lead to it', (
     const nodes = ['a', 'b', 'c'].map((id) => ({ id, ...callee }));
     return { name: String(at), version: 1, nodes, edges: [] };
   });
-  const catalog = {
-    functions: { named: () => definition },
-    dags: { named: (name: string) => dags[Number(name)] },
-  } as unknown as Catalog;
-  expect(openPortsOf(lookupIn(catalog), { kind: 'dag', dag: dags[5]! }).ok).toBe(true);
+  const find = { function: () => definition, dag: (name) => dags[Number(name)] };
+  expect(openPortsOf(find, { kind: 'dag', dag: dags[5]! }).ok).toBe(true);
   expect(isHandler).toHaveBeenCalledTimes(3);
 });

@@ -12,7 +12,6 @@ import {
   type Failure,
   type FunctionDefinition,
   hasDefault,
-  invocationLevel,
   isBlockForm,
   type NodeId,
   planDag,
@@ -25,6 +24,7 @@ import {
 import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
 import type { Lookup } from '../catalog/invoked-names.ts';
+import { levelOfRun } from '../catalog/level-of-run.ts';
 
 export interface Port {
   readonly node: NodeId;
@@ -42,17 +42,13 @@ export interface Port {
 export interface OpenPorts {
   readonly target: InvocationTarget;
   readonly ports: readonly Port[];
+  readonly find: Lookup;
 }
 
 /** The value of a port as JSON text, or its argument; `undefined` if the caller has none. */
 export type PortValues = (port: Port) => string | Argument | undefined;
 
 type FixedArguments = (node: NodeId, parameter: string) => Argument | undefined;
-
-export const lookupIn = ({ functions, dags }: Catalog): Lookup => ({
-  function: functions.named,
-  dag: dags.named,
-});
 
 function nodesOf(find: Lookup, target: InvocationTarget): Result<Iterable<PlannedNode>> {
   if (target.kind === 'dag') {
@@ -90,7 +86,7 @@ export function openPortsOf(
       });
     }
   }
-  return succeed({ target, ports });
+  return succeed({ target, ports, find });
 }
 
 /**
@@ -118,7 +114,7 @@ function isTooLarge(args: ArgumentMap): boolean {
 
 /** A caller's value is always data, even if it looks like `{"$ref": key}`. */
 export function fillPorts(
-  { target, ports }: OpenPorts,
+  { target, ports, find }: OpenPorts,
   valueOf: PortValues,
   options: {
     readonly consistency?: ConsistencyLevel | undefined;
@@ -143,10 +139,12 @@ export function fillPorts(
   }
   if (isTooLarge(args)) return fail(ARGUMENTS_TOO_LARGE);
   const dag = target.kind === 'dag' ? target.dag : undefined;
+  const level = levelOfRun(find, target, options.consistency);
+  if (!level.ok) return level;
   return succeed({
     target,
     arguments: args,
-    consistency: invocationLevel(options.consistency, dag),
+    consistency: level.value,
     timeoutMs: dag?.timeoutMs,
     trace: true,
     trigger: options.trigger,
@@ -158,7 +156,7 @@ export function bindPorts(
   target: InvocationTarget,
   valueOf: PortValues,
 ): Result<BoundRequest> {
-  const open = openPortsOf(lookupIn(catalog), target);
+  const open = openPortsOf(catalog.lookup(), target);
   return open.ok ? fillPorts(open.value, valueOf) : open;
 }
 

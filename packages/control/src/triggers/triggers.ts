@@ -30,11 +30,12 @@ import { idOf, newId, newNonce } from '../catalog/definitions.ts';
 import { checkTrigger, type NamedBody, type Targets } from './check-trigger.ts';
 import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
-import { fillPorts, lookupIn, type OpenPorts, type PortValues } from './open-ports.ts';
+import { fillPorts, type OpenPorts, type PortValues } from './open-ports.ts';
 import { checkStream } from './streamed-dags.ts';
 import { type FixedArguments, fixedArgumentsOf, portsOfTrigger } from './trigger-ports.ts';
 import { reviewOfTrigger } from './trigger-warnings.ts';
 import { checkNewFields } from '../service/upgrade.ts';
+import { checkTriggerLevel } from '../catalog/level-of-run.ts';
 
 interface TriggersDependencies {
   readonly cluster: ControlCluster;
@@ -202,7 +203,7 @@ export class Triggers {
     const { catalog } = this.#deps;
     const body = this.bodyOf(trigger);
     const { warnings, closed } = reviewOfTrigger(body, {
-      ...lookupIn(catalog),
+      ...catalog.lookup(),
       all: () => [...catalog.functions.all(), ...catalog.dags.all()],
     });
     return {
@@ -225,7 +226,7 @@ export class Triggers {
     const fixed =
       this.#fixed.get(trigger) ?? fixedArgumentsOf(trigger.target.kind, argumentsOf(trigger));
     this.#fixed.set(trigger, fixed);
-    return portsOfTrigger(trigger, definition, fixed, lookupIn(this.#deps.catalog));
+    return portsOfTrigger(trigger, definition, fixed, this.#deps.catalog.lookup());
   }
 
   /** The request for a run of the trigger, to be passed to `InvocationService.submit`. */
@@ -250,6 +251,7 @@ export class Triggers {
       const checked = checkTrigger(body, targets);
       const failure = checked.ok
         ? (checkNewFields(this.#deps.cluster, body) ??
+          checkTriggerLevel(body, targets) ??
           (body.schedule && (await this.#schedules?.check(body.schedule))))
         : checked.failure;
       if (failure !== undefined) return { ...failure, trigger: body.name };

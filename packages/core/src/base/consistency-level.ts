@@ -17,6 +17,9 @@ export const consistencyLevels = [
 export const allLevels = [...consistencyLevels, 'serializable'] as const;
 export type ConsistencyLevel = (typeof allLevels)[number];
 
+/** The level of a run that is not given one by its request, trigger, DAG or functions. */
+export const DEFAULT_LEVEL: ConsistencyLevel = 'lww';
+
 interface LevelTraits {
   /** The session records the version of each key that it reads. */
   readonly recordsReads: boolean;
@@ -120,6 +123,19 @@ export const levelTraits: Readonly<Record<ConsistencyLevel, LevelTraits>> = {
     validatesAll: true,
   },
 };
+
+/** Whether a run at `level` has every guarantee of `stated`. */
+export function isAtLeast(level: ConsistencyLevel, stated: ConsistencyLevel): boolean {
+  const guarantees = [
+    'isCausal',
+    'ordersAcrossKeys',
+    'bindsLaterReads',
+    'repeatsReads',
+    'readsFormCut',
+    'validatesAll',
+  ] as const;
+  return guarantees.every((trait) => levelTraits[level][trait] || !levelTraits[stated][trait]);
+}
 
 // Shorthands for the two most frequently used traits.
 export const isCausal = (level: ConsistencyLevel): boolean => levelTraits[level].isCausal;

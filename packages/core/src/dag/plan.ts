@@ -2,7 +2,6 @@
  * Resolves a DAG against the currently registered functions and sub-DAGs. The server uses the resulting plan
  * to bind arguments, and the scheduler uses it to place nodes.
  */
-import type { ConsistencyLevel } from '../base/consistency-level.ts';
 import { fail, type Failure, type Result, succeed } from '../base/failure.ts';
 import type { DagName, FunctionName, NodeId } from '../base/ids.ts';
 import {
@@ -190,9 +189,3 @@ export function planDag(
   if (plan.ok) plans.set(dag, { plan: plan.value, functions, subDags });
   return plan;
 }
-
-/** The level of an invocation: the request's, else the DAG's, else `lww`, which is Anna's default. */
-export const invocationLevel = (
-  requested: ConsistencyLevel | undefined,
-  dag: Dag | undefined,
-): ConsistencyLevel => requested ?? dag?.consistency ?? 'lww';

@@ -5,6 +5,7 @@
 import type { DagName, FunctionName, NodeId } from '../base/ids.ts';
 import { canonicalJson } from '../text/canonical-json.ts';
 import { compareTexts } from '../text/text-order.ts';
+import type { ConsistencyLevel } from '../base/consistency-level.ts';
 
 /**
  * Which arguments of a Python function are converted to their annotated type: all, only plain strings from an
@@ -75,6 +76,8 @@ export interface DagSettings extends SharedSettings {
 }
 
 export interface FunctionSettings extends SharedSettings {
+  /** The level of its own runs, and the least level of a run that calls it. */
+  readonly consistency?: ConsistencyLevel | undefined;
   /** The function runs only on machines that have all these labels. Never an empty list. */
   readonly needs?: readonly string[] | undefined;
   /** `fetch` resolves at the headers of a response of any type, whose body then streams. */
@@ -107,6 +110,7 @@ const settingTable: Readonly<Record<SettingName, Setting>> = {
   limits: { label: 'limit' },
   onMismatch: { label: 'on mismatch' },
   respondWith: { label: 'respond with', isUnordered: true, isWhole: true },
+  consistency: { label: 'consistency' },
   needs: { label: 'needs', isUnordered: true },
   streamFetch: { label: 'stream fetch' },
   idempotencyKeys: { label: 'idempotency keys' },

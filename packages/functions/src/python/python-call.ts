@@ -4,7 +4,14 @@
  */
 import type { Socket } from 'node:net';
 import { type Failure, NAME_PATTERN, type PlaceholderOf } from '@stormglass/core';
-import type { CallListener, Chunk, CloudReply, FunctionCall, Outcome } from '@stormglass/runtime';
+import {
+  clockReadings,
+  type CallListener,
+  type Chunk,
+  type CloudReply,
+  type FunctionCall,
+  type Outcome,
+} from '@stormglass/runtime';
 import { encode, VALUE_LENGTH_MAX } from '../javascript/bridge/encode.ts';
 import { shorten, TEXT_LENGTH_MAX } from '../javascript/bridge/inspect.ts';
 import { refusal, refusalType } from '../javascript/bridge/refusal.ts';
@@ -18,6 +25,7 @@ import { thrownOf } from './python-errors.ts';
 import { type Answer, PythonFetches } from './python-fetches.ts';
 import { OutgoingFrame, withLeaves } from './wire.ts';
 import { callOriginOf } from '../javascript/bridge/call-key.ts';
+import { drawnDigits } from '../javascript/host/answer-repeatable.ts';
 
 const json = JSON.stringify;
 /** The number of recent refusals that are kept, since the call may still fail with one of them. */
@@ -26,7 +34,7 @@ const REFUSALS_MAX = 64;
 export interface PythonCallOptions {
   readonly call: FunctionCall;
   /** Gets the call's requests and log lines. Its `finished` is the host's to call. */
-  readonly listener: Pick<CallListener, 'log' | 'request'>;
+  readonly listener: Pick<CallListener, 'log' | 'request' | 'repeatable'>;
   readonly placeholderOf: PlaceholderOf;
   /** Told of each secret that the function asks for. */
   readonly onSecret?: ((name: string) => void) | undefined;
@@ -101,7 +109,10 @@ export class PythonCall {
     const { handler } = formSettingsOf(call.definition);
     const head = ['"call"', json(call.id), json(this.#cloud.invocation), leftMs];
     const values = options.loadsOnly === true ? 'null' : argumentsText(call, frame);
-    frame.send(socket, ...head, values, json(handler ?? null), json(call.isOfEndpoint === true));
+    const { repeatable } = options.listener;
+    const sources = [drawnDigits(repeatable, 'python'), repeatable?.earlierClock()];
+    const rest = [handler, call.isOfEndpoint === true, ...sources].map((one) => json(one ?? null));
+    frame.send(socket, ...head, values, ...rest);
   }
 
   /** Takes each frame of the instance after its `ready`, as `readFrames` gives it. */
@@ -115,6 +126,7 @@ export class PythonCall {
     else if (type === 'ask-at') this.#onAsk(fields.slice(1), changed, lineOf(fields[0]));
     else if (type === 'yield' || type === 'write') this.#onPart(type, fields[0], changed);
     else if (type === 'log') this.#onLog(fields[0], fields[1]);
+    else if (type === 'sources') this.#onSources(fields[0], fields[1]);
     else if (type === 'close') this.#fetches?.close(Number(fields[0]));
     else if (type === 'returned' || type === 'threw') {
       const [cpuMs, isReusable, value, ticket] = fields;
@@ -141,6 +153,13 @@ export class PythonCall {
   withRefusal(failure: Failure): Failure {
     const refused = this.#fetches?.refusal;
     return refused === undefined ? failure : { ...failure, detail: `${failure.detail} ${refused}` };
+  }
+
+  #onSources(readings: unknown, usesSeed: unknown): void {
+    const { repeatable } = this.#options.listener;
+    const read = clockReadings.parse(readings);
+    if (read.length > 0) repeatable?.noteClock(read);
+    if (usesSeed === true) repeatable?.noteDrawn();
   }
 
   #onLog(level: unknown, text: unknown): void {

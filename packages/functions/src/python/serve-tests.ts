@@ -9,8 +9,8 @@ import {
   allLevels,
   callAddress,
   type ConsistencyLevel,
+  DEFAULT_LEVEL,
   type FunctionDefinition,
-  invocationLevel,
   unsignedPlaceholderOf,
 } from '@stormglass/core';
 import type { CloudReply } from '@stormglass/runtime';
@@ -31,7 +31,7 @@ interface PythonOptions {
   readonly secrets: GivenSecrets;
   readonly functions: readonly string[];
   readonly indexes: NonNullable<TestCloudOptions['indexes']>;
-  readonly consistency: ConsistencyLevel;
+  readonly consistency: ConsistencyLevel | null;
   /** The socket of an earlier test, whose keys this one continues with. */
   readonly after?: string | null;
 }
@@ -140,7 +140,7 @@ function openTest(path: string): void {
       return;
     }
     const { secrets, functions, indexes, consistency, after }: PythonOptions = Object(sent);
-    const optionsError = allLevels.includes(consistency)
+    const optionsError = allLevels.includes(consistency ?? DEFAULT_LEVEL)
       ? findIndexesError(indexes)
       : `consistency must be one of ${allLevels.join(', ')}`;
     if (optionsError !== undefined) {
@@ -152,7 +152,7 @@ function openTest(path: string): void {
     keysOfTests.set(path, keys);
     const mocks = Object.fromEntries(functions.map((name) => [name, mockNamed(name)]));
     const given = { secrets, functions: mocks, indexes, ...lists };
-    const run = new MemoryRun(invocationLevel(consistency, undefined));
+    const run = new MemoryRun(consistency ?? DEFAULT_LEVEL);
     lastRun += 1;
     void openCall(
       path,

@@ -4,6 +4,7 @@
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import type { LabAccess, LabRunState } from '@stormglass/contract/lab';
 import {
+  levelTraits,
   type EncodedValue,
   type Failure,
   CANCELLED_BETWEEN_SEGMENTS,
@@ -213,6 +214,8 @@ export class Run {
       ...((this.handling !== undefined || segments.isSignalled) && { depth: 1 }),
       invocation: segments.id,
       consistency: level,
+      // Only a restart after a refused commit has to repeat a request.
+      ...(levelTraits[level].validatesAll && { seed: segments.id }),
       sessionToken,
       trace: ports.trace,
     });

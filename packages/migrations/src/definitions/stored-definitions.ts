@@ -3,6 +3,7 @@
  * defaults, selected by its field `edition`. The migration states the settings that keep its behavior.
  */
 import { type Fields, hasFields } from '../fields.ts';
+import { lacksLevelToFlush } from './flushing-functions.ts';
 
 /** The settings of a function or a DAG. `edition` is a number, or else absent or `null`. */
 export function withStatedSettings({ edition, ...definition }: Fields): Fields {
@@ -24,7 +25,10 @@ export function migrateDefinition(definition: unknown): unknown {
   const isOld =
     'edition' in definition ||
     (definition['language'] === 'python' && definition['annotations'] === undefined);
-  return isOld ? withStatedSettings(definition) : definition;
+  const stated = isOld ? withStatedSettings(definition) : definition;
+  return lacksLevelToFlush(stated)
+    ? { ...stated, consistency: 'lww', levelOrigin: 'migration' }
+    : stated;
 }
 
 /**

@@ -61,6 +61,7 @@ import { TraceBudget } from './attempt/trace-budget.ts';
 import { UseMeter } from './use-meter.ts';
 import { Utilisation } from './utilisation.ts';
 import { otherKeyPathOf } from './attempt/call-keys.ts';
+import { RepeatableCall } from './attempt/repeatable-call.ts';
 
 /** The requests whose replies may take any time. */
 const WAITING_REQUESTS = new Set<CloudRequest['type']>(['sleep', 'recv', 'fetch', 'chunk']);
@@ -364,6 +365,8 @@ export class CallRunner {
       traceBudget: isTraced
         ? new TraceBudget(ports.events, originOf({ local, path, worker, executor }))
         : undefined,
+      clock: undefined,
+      usesSeed: undefined,
       readGroup: 0,
       writesWaiting: 0,
       keyOrder: undefined,
@@ -408,6 +411,7 @@ export class CallRunner {
         next: spec.next && ((value) => this.#handOver(run, call, value, deadlineUs)),
       },
       {
+        repeatable: new RepeatableCall(call),
         request: (request, reply, line) => {
           if (onWait !== undefined && WAITING_REQUESTS.has(request.type) && !isHangUp(request))
             onWait();
@@ -445,6 +449,8 @@ export class CallRunner {
     this.meter.add(run.spec.definition, call, true);
     const id = callAddress({ executor, invocation, attempt, node: path, name });
     Object.assign(call, { path, name, id, nesting, startedUs: ports.clock.nowUs() });
+    call.clock = undefined;
+    call.usesSeed = undefined;
     call.traceBudget = nesting.isTraced ? new TraceBudget(ports.events, originOf(call)) : undefined;
     messenger.reopen(call, before);
     if (nesting.isTraced) emitStarted(ports, call, values);

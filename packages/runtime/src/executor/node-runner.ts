@@ -401,6 +401,7 @@ export class NodeRunner {
         ...(outcomes && { outcomes }),
         ...(caught && { caught }),
         ...(left < NESTED_CALLS_TRACED_MAX && { traceRoom: left }),
+        ...(executor !== self && local.clocks.field),
       });
       time &&= withoutWork(time);
       nodeTimes = undefined;

@@ -32,6 +32,7 @@ export type RunOptions = Omit<
   | 'hasResponses'
   | 'tryNumber'
   | 'shield'
+  | 'clocks'
 >;
 
 /** Picks the run options out of a larger request. A new option does not compile until it is added here. */
@@ -59,6 +60,7 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     isTokenBinding: request.isTokenBinding,
     firstRun: request.firstRun,
     nominalStartMs: request.nominalStartMs,
+    seed: request.seed,
     family: request.family,
     requestLog: request.requestLog,
     keyedRequests: request.keyedRequests,

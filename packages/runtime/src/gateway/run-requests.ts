@@ -624,7 +624,7 @@ export class RunRequests {
   #send(
     key: string,
     asked: Asked,
-    { fetch, timeoutMs, streams, streamsAnyType, items }: Fetch,
+    { fetch, timeoutMs, streams, streamsAnyType, items, clocks }: Fetch,
     keyed: Intent['keyed'],
   ): Entry {
     const { space, invocation, trace, limits, service, keeper } = this.#options;
@@ -658,7 +658,7 @@ export class RunRequests {
     if (keyed !== undefined)
       this.#judge?.requests.noteSending(ordinal, keyed.attempt, keyed.request);
     const saving =
-      unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch, { items, keyed });
+      unsafe && this.#saveIntent({ key, ordinal, unsafe }, asked, fetch, { items, clocks, keyed });
     this.#tellOfSave(key, saving);
     const sending =
       saving?.then((isSaved) => {
@@ -728,7 +728,7 @@ export class RunRequests {
     }: Pick<ResponseRecord, 'key' | 'ordinal'> & { readonly unsafe: UnsafeRequest },
     { node, before }: Asked,
     request: FetchRequest,
-    { items, keyed }: Pick<Fetch, 'items'> & Pick<Intent, 'keyed'>,
+    { items, clocks, keyed }: Pick<Fetch, 'items' | 'clocks'> & Pick<Intent, 'keyed'>,
   ): Promise<boolean> | undefined {
     if (before === undefined) return undefined;
     const { url, idempotencyKey } = tracedPartsOf(request);
@@ -747,6 +747,7 @@ export class RunRequests {
       intent: {
         ...intent,
         ...(items && { items: this.#sent.toSave(items) }),
+        ...(clocks && { clocks }),
         ...(keyed && { keyed }),
       },
     };

@@ -16,6 +16,7 @@ import type {
 import type { Outbound, OutboundLimits } from './outbound.ts';
 import type { SentItem } from '../protocol/values/family-keys.ts';
 import type { KeyedRequest, RequestClaim } from '../protocol/values/keyed-requests.ts';
+import type { CallClocks } from '../protocol/values/clock-readings.ts';
 
 export interface FetchOrigin {
   readonly space: SpaceId;
@@ -125,6 +126,8 @@ export interface Intent extends Pick<InterruptedRequest, 'url' | 'idempotencyKey
   readonly after: readonly string[];
   /** The items whose key the request sends. */
   readonly items?: readonly SentItem[] | undefined;
+  /** The clock readings that led up to the request, and that no earlier intent has. */
+  readonly clocks?: CallClocks | undefined;
   /** Set if the request has an idempotency key. `attempt` comes from `attemptTagOf`. */
   readonly keyed?: { readonly attempt: string; readonly request: KeyedRequest } | undefined;
 }

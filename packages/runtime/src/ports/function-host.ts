@@ -20,6 +20,7 @@ import type {
   ReadableSecrets,
 } from '../protocol/values/outbound.ts';
 import type { DecodedValues } from './value-decoder.ts';
+import type { ClockReadings } from '../protocol/values/clock-readings.ts';
 
 /** Builds a union with one request type per method from the methods' argument types. */
 type RequestsWith<Arguments extends Record<CloudRequestType, unknown>> = {
@@ -242,7 +243,28 @@ export interface FunctionCall {
 
 export type NextCall = Pick<FunctionCall, 'id' | 'arguments' | 'leftMs'>;
 
+/**
+ * Lets a restart give a call the same times and random numbers (docs/internals/runs.md#time-and-randomness).
+ */
+export interface Repeatable {
+  /** The secret from which the call's UUIDs and random numbers are derived. `undefined` without a seed. */
+  readonly randomKey: () => string | undefined;
+  /** Reports that the function may have drawn such a value. */
+  readonly noteDrawn: () => void;
+  /** The readings that the call gets first. After them the clock is the real one, unless `staysBehind`. */
+  readonly earlierClock: () => EarlierClock | undefined;
+  /** Reports further readings. The host does that before each request of the call, and before its end. */
+  readonly noteClock: (readings: ClockReadings) => void;
+}
+
+export interface EarlierClock {
+  readonly readings: ClockReadings;
+  /** Further readings repeat the last one. It advances after every 1,000, so that loops end. */
+  readonly staysBehind?: true | undefined;
+}
+
 export interface CallListener {
+  readonly repeatable?: Repeatable | undefined;
   /**
    * Handles a `cloud` request. `reply` is called once, synchronously or later, and never after `finished`.
    * `line` is the request's line in the function's source, and is 0 or absent if unknown.

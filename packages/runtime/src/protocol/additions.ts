@@ -9,6 +9,11 @@ const ADDITIONS = {
     reason:
       'An older machine drops the fields of functions, DAGs and triggers that it does not know.',
   },
+  'default-level': {
+    protocol: 30,
+    reason:
+      'An older machine runs at lww by default, so the level of a run would depend on the load balancer.',
+  },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
 export type Addition = keyof typeof ADDITIONS;

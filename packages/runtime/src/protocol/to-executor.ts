@@ -24,6 +24,7 @@ import { session } from './values/session.ts';
 import { subDag } from './values/sub-dag.ts';
 import { sentList } from './values/family-keys.ts';
 import { notSent } from './values/hold.ts';
+import { callClocks } from './values/clock-readings.ts';
 
 /**
  * An argument: either a literal as JSON text, or the key to read it from. `change` is the JSON text of an
@@ -118,6 +119,9 @@ const executorStart = z.object({
   isTokenBinding: z.boolean().optional(),
   firstRun: z.string().optional(),
   nominalStartMs: z.number().optional(),
+  seed: z.string().optional(),
+  /** The readings that led up to the unsafe requests of earlier attempts. */
+  clocks: callClocks.optional(),
   family: z.string().optional(),
   /** An earlier attempt of the run may have sent an unsafe request. */
   hasSent: z.literal(true).optional(),
@@ -169,6 +173,8 @@ const executorTrigger = z.object({
   caught: caughtFailures.optional(),
   /** How many more nested calls the trace can take, if it already has any. */
   traceRoom: z.number().optional(),
+  /** The readings that no unsafe request has taken to the scheduler yet. */
+  clocks: callClocks.optional(),
   session,
   time: pathTime.optional(),
   /** If `executor.start` had `arrivedUs`: when the upstream node ended. */
@@ -210,6 +216,8 @@ const executorShare = z.object({
   ),
   /** How many nested calls the share may add to the trace. */
   traceRoom: z.number(),
+  /** As in `executor.trigger`. */
+  clocks: callClocks.optional(),
   session,
 });
 
@@ -224,6 +232,8 @@ const executorShareEnded = z.object({
   /** The share's unused trace budget, and the number of calls that were omitted from the trace. */
   traceRoom: z.number(),
   omittedCalls: z.number(),
+  /** As in `executor.trigger`. */
+  clocks: callClocks.optional(),
   session,
 });
 

@@ -22,6 +22,7 @@ import { sentKeys } from './values/family-keys.ts';
 import { findings } from './values/keyed-requests.ts';
 import { hold } from './values/hold.ts';
 import { segmentRequests } from './values/request-log.ts';
+import { callClocks } from './values/clock-readings.ts';
 
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };
 
@@ -469,6 +470,8 @@ const invokeOptions = {
    * own start time.
    */
   nominalStartMs: z.number().optional(),
+  /** The secret from which the calls' UUIDs and random numbers are derived. Without it, none is repeated. */
+  seed: z.string().optional(),
   /** For a retry: the `FamilyKeys` of the runs before it, as JSON text. */
   family: z.string().optional(),
   /**
@@ -512,6 +515,8 @@ const schedulerInvoke = z.object({
   earlier: earlierAttempts.optional(),
   /** The server has saved responses to requests of an earlier try. */
   hasResponses: z.boolean().optional(),
+  /** The readings that led up to the answered unsafe requests of earlier tries. */
+  clocks: callClocks.optional(),
   /** Counts the earlier tries that have saved records of keyed requests. Absent if there are none. */
   tryNumber: z.number().optional(),
   /** The path of a shielded node that an earlier try has begun. */

@@ -59,6 +59,7 @@ const sharedSettings = {
 
 const functionSettings = {
   ...sharedSettings,
+  consistency: z.enum(allLevels).optional(),
   needs: z.array(z.string()).readonly().optional(),
   streamFetch: z.boolean().optional(),
   idempotencyKeys: z.enum(keyOrigins).optional(),
@@ -120,6 +121,7 @@ export const functionWithoutSpace = z.object({
   timeoutMs: z.number(),
   memoryMb: z.number(),
   ...functionSettings,
+  levelOrigin: z.enum(['none', 'migration']).optional(),
   warnings: z
     .array(
       z.object({

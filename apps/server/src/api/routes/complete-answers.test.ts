@@ -5,7 +5,7 @@ import { makeTestApp } from '../../testkit/test-app.ts';
 const FAILING = "export default () => { throw new Error('no'); }";
 const DAGS = {
   inner: { nodes: [{ id: 'a', function: 'fails' }], consistency: 'serializable' },
-  outer: { nodes: [{ id: 'a', dag: 'inner' }] },
+  outer: { consistency: 'serializable', nodes: [{ id: 'a', dag: 'inner' }] },
   waiting: { nodes: [{ id: 'ok', wait: {} }] },
 };
 

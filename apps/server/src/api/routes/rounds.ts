@@ -10,7 +10,7 @@ import {
   tapBody,
 } from '@stormglass/contract';
 import { type Round, shown } from '@stormglass/control';
-import { invocationLevel, type Result, succeed } from '@stormglass/core';
+import { DEFAULT_LEVEL, type Result, succeed } from '@stormglass/core';
 import type * as z from 'zod';
 import type { Rounds } from '../../class/rounds/rounds.ts';
 import {
@@ -63,7 +63,7 @@ async function open(
   const { dag, key } = shop.value;
   const drafted = draft && (await bindDraft(context, { ...input, param: () => dag.name }, draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
-  const consistency = invocationLevel(asked, drafted?.definitions.dags[0] ?? dag);
+  const consistency = asked ?? (drafted?.definitions.dags[0] ?? dag).consistency ?? DEFAULT_LEVEL;
   const opened = await rounds.open({ dag: dag.name, key, consistency, repair, ...drafted });
   return answerResult(opened, (round) => privateJson(201, rounds.viewOf(input.caller, round)));
 }

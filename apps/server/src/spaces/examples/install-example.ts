@@ -14,7 +14,14 @@ import {
   withCallees,
   withHandler,
 } from '@stormglass/control';
-import { type Key, type Precondition, type Result, succeed, valueOf } from '@stormglass/core';
+import {
+  DEFAULT_LEVEL,
+  type Key,
+  type Precondition,
+  type Result,
+  succeed,
+  valueOf,
+} from '@stormglass/core';
 import type { KeyWrite, SpaceGateway } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../../adapters/functions/function-analyzer.ts';
 import { type ExampleDefinition, isPython } from './example-definition.ts';
@@ -54,7 +61,8 @@ const functionsIn = ({ catalog, actor }: Destination): DraftRegistry<FunctionDra
 const dagsIn = ({ catalog, actor }: Destination): DraftRegistry<DagDraft> => ({
   find: catalog.dags.named,
   put: (draft, precondition) => catalog.putDag(draft, precondition, { actor }),
-  fingerprint: (dag) => JSON.stringify([graphOf(dag), dag.consistency ?? 'lww', dag.timeoutMs]),
+  fingerprint: (dag) =>
+    JSON.stringify([graphOf(dag), dag.consistency ?? DEFAULT_LEVEL, dag.timeoutMs]),
 });
 
 /** Returns the name under which the draft is registered. */

@@ -1,6 +1,6 @@
 /** The form of a DAG's settings: its texts from the document, and the command that sets them. Pure. */
 import { dagBody } from '@stormglass/contract';
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, DEFAULT_LEVEL } from '@stormglass/core';
 import type { Configure } from '../../base/document/commands/configure.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import {
@@ -34,7 +34,7 @@ export const dagFormOf = ({
   ...objectiveFormOf(objective),
   ...handlerFormOf(onFailure),
   ...limitsFormOf(limits),
-  level: consistency ?? 'lww',
+  level: consistency ?? DEFAULT_LEVEL,
   timeout: String(timeoutMs ?? ''),
 });
 

@@ -8,6 +8,7 @@ import {
   type DagName,
   type DagNode,
   type DagSettings,
+  DEFAULT_LEVEL,
   type Intent,
   intentEntry,
   intentOf,
@@ -165,7 +166,7 @@ export const sameDocument = (a: DagDocument, b: DagDocument): boolean =>
 
 /** The level of every run whose caller names none. */
 export const levelOf = ({ consistency }: Pick<DagDocument, 'consistency'>): ConsistencyLevel =>
-  consistency ?? 'lww';
+  consistency ?? DEFAULT_LEVEL;
 
 /** The document in the shape of the server's answer, for views that show either. */
 export function toDagDetail(document: DagDocument, name: DagName, version: number): DagDetail {

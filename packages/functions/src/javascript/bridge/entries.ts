@@ -29,6 +29,7 @@ import {
   toNumber,
 } from './primordials.ts';
 import { refusalType } from './refusal.ts';
+import { beginCall, replaceSources, reportClock } from './repeatable.ts';
 import { thrownText } from './thrown.ts';
 import { awaitsUpdates } from './updates.ts';
 
@@ -68,8 +69,10 @@ export function connect(
   log: HostCalls['log'],
   settleCall: HostCalls['settle'],
   placeholder: HostCalls['placeholder'],
+  repeatable: HostCalls['repeatable'],
 ): void {
-  connectHost({ request, log, settle: settleCall, placeholder });
+  connectHost({ request, log, settle: settleCall, placeholder, repeatable });
+  replaceSources();
   enterSlot(slot);
   ErrorConstructor.stackTraceLimit = STACK_FRAMES;
   for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(globalThis, name);
@@ -191,6 +194,7 @@ function call(
   texts: readonly (string | undefined)[],
 ): string | true | undefined {
   enterSlot(slot);
+  beginCall(slot);
   try {
     const result: unknown = apply(
       userFunction,
@@ -208,7 +212,9 @@ function call(
       return undefined;
     }
     if (isPutOff(slot, result)) return undefined;
-    return encode('The result', result) ?? true;
+    const text = encode('The result', result);
+    reportClock();
+    return text ?? true;
   } catch (error) {
     settleThrown(slot, error);
     return undefined;

@@ -51,6 +51,13 @@ export interface HostCalls {
    * A secret's placeholder, or its value if it is readable; `undefined` for a name that no secret can have.
    */
   readonly placeholder: (name: string) => string | undefined;
+  /**
+   * `clock` gives the call's `EarlierClock` as JSON, `readings` reports clock readings as JSON, and `draw`
+   * gives the random digits that have this name in the call. Absent if the host repeats nothing.
+   */
+  readonly repeatable?:
+    | ((slot: number, what: 'clock' | 'readings' | 'draw', text: string) => string | undefined)
+    | undefined;
   /** Returns whether the call may log further lines. */
   readonly log: (slot: number, level: string, text: string) => boolean;
   /**
@@ -79,6 +86,21 @@ function call<Name extends keyof HostCalls>(name: Name): HostCalls[Name] {
   return host[name];
 }
 
+let beforeRequest: (() => void) | undefined;
+
+/** Also runs before a call is settled. */
+export function beforeEachRequest(action: () => void): void {
+  beforeRequest = action;
+}
+
+export const askRepeatable: NonNullable<HostCalls['repeatable']> = (slot, what, text) => {
+  try {
+    return call('repeatable')?.(slot, what, text);
+  } catch {
+    throw refusal('internal', NOT_ASKED);
+  }
+};
+
 /** Replaces any exception from the host, whose details user code must not see. */
 function callHost(
   slot: number,
@@ -86,6 +108,7 @@ function callHost(
   line: number,
   texts: readonly (number | string | undefined)[],
 ): DirectReply {
+  beforeRequest?.();
   const values = list<unknown>();
   values[0] = slot;
   values[1] = operation;
@@ -107,6 +130,7 @@ export function askPlaceholder(name: string): string | undefined {
 }
 
 export function settle(slot: number, tag: string, ...texts: readonly (string | undefined)[]): void {
+  beforeRequest?.();
   const values = list<unknown>();
   values[0] = slot;
   values[1] = tag;

@@ -3,7 +3,7 @@
  * pending when the function returns are dropped. Those of the module's top level belong to the first call.
  */
 import { connectTimers, currentSlot, readNothing, sendRequest } from './host.ts';
-import { subscribe } from './primordials.ts';
+import { now, subscribe } from './primordials.ts';
 
 type Action = (...values: readonly unknown[]) => unknown;
 
@@ -32,7 +32,7 @@ export function newTimersState(slot: number, nowMs: () => number, lastId = 0): T
   return { slot, nowMs, timers: new Map(), lastId, wakeUp: { atMs: Number.POSITIVE_INFINITY } };
 }
 
-const realNowMs = (): number => Date.now();
+const realNowMs = (): number => now();
 let state = newTimersState(0, realNowMs);
 
 connectTimers(

@@ -1,6 +1,7 @@
 /**
  * `crypto`: random values and `subtle`, computed by the host.
  */
+import { drawUuid } from './repeatable.ts';
 import { checkInternal, CryptoKey, INTERNAL, SubtleCrypto } from './subtle-crypto.ts';
 import { DOMException } from './web-exception.ts';
 import { callService, label, provide } from './web-support.ts';
@@ -32,7 +33,7 @@ class Crypto {
   readonly subtle = new SubtleCrypto(INTERNAL);
   // Own members, since functions have long been able to take them from the object.
   readonly getRandomValues = getRandomValues;
-  readonly randomUUID = (): unknown => callService('randomUuid');
+  readonly randomUUID = (): unknown => drawUuid() ?? callService('randomUuid');
 
   constructor(token: unknown) {
     checkInternal(token);

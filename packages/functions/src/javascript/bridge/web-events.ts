@@ -1,6 +1,7 @@
 /**
  * `Event`, `EventTarget`, `AbortController` and `AbortSignal`.
  */
+import { now } from './primordials.ts';
 import { report, setTimeout } from './timers.ts';
 import { DOMException } from './web-exception.ts';
 import { label, provide } from './web-support.ts';
@@ -27,7 +28,7 @@ export class Event {
   readonly cancelable: boolean;
   readonly composed: boolean;
   readonly isTrusted = false;
-  readonly timeStamp = Date.now();
+  readonly timeStamp = now();
   readonly #dispatch: Dispatch = { target: null, isRunning: false, isStopped: false };
   #isPrevented = false;
 

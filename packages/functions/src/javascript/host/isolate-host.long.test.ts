@@ -298,7 +298,8 @@ describe('instances', () => {
   test('[HOST4] a call that lacks the memory of a few large, idle instances is retried', async () => {
     const stage = openStage();
     const takes = defineFunction(
-      `const table = new Array(2 ** 21).fill(0)
+      // Two tables stay well below half of the heap, so that the third instance joins their isolate.
+      `const table = new Array(14 * 131072).fill(0)
       export default async (mb = 0, cloud) => {
         await cloud.recv()
         return Array.from({ length: mb }, () => new Array(131072).fill(1.5)).length + table[0]
@@ -306,9 +307,9 @@ describe('instances', () => {
       { memoryMb: 64, timeoutMs: 60_000 },
     );
     await burstOf(stage, takes, 3);
-    const large = { arguments: ['44'] };
+    const large = { arguments: ['46'] };
     expect(await stage.failure(takes, large)).toMatchObject({ type: 'unavailable' });
-    expect(await stage.result(takes, large)).toBe(44);
+    expect(await stage.result(takes, large)).toBe(46);
   });
 
   test('[HOST9] cancelled calls do not lower the limit of instances', async () => {

@@ -52,6 +52,7 @@ import { IsolateSandbox, type Realm, type SandboxCalls } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
 import { callWebService } from './web-services.ts';
 import { Refusals } from '../calls/refusals.ts';
+import { answerRepeatable } from './answer-repeatable.ts';
 
 /**
  * V8 flags are process-wide and apply to isolates created afterwards.
@@ -239,6 +240,10 @@ class IsolateRunner implements Runner {
         if (active instanceof ActiveCall) return active.log(level, text, active === this.#aborting);
         this.#hasStrayLine ||= this.#hasHandedOver;
         return this.#hasHandedOver;
+      },
+      repeatable: (slot, what, text) => {
+        this.#entryLimit.enforce();
+        return answerRepeatable(host.calls.get(slot)?.listener.repeatable, what, text);
       },
       webService: (name, ...values) => {
         this.#entryLimit.enforce();

@@ -234,9 +234,9 @@ export class Realm implements Instance {
     this.#context = isolate.createContextSync();
     this.#loadModule = this.#own(bridge.runSync(this.#context, { reference: true }));
     const entry = this.#exportsOf<Entries>(ENTRIES);
-    const { request, log, settle, placeholder } = calls;
+    const { request, log, settle, placeholder, repeatable } = calls;
     // Functions cross as plain synchronous callbacks.
-    entry('connect').applySync(undefined, [slot, request, log, settle, placeholder]);
+    entry('connect').applySync(undefined, [slot, request, log, settle, placeholder, repeatable]);
     entry('connectLeaves').applySync(undefined, [LEAF_MARK, calls.leaf]);
     const { insertions } = markedCodeOf(sandbox.definition);
     if (insertions !== undefined)

@@ -15,6 +15,7 @@ import { startTime } from '../bridge/host.ts';
 import { compileFunction, type LoadedFunction } from './compile-module.ts';
 import { type Enqueue, PageCall } from './page-call.ts';
 import { simulatedGlobals } from './simulated-globals.ts';
+import { RepeatedSources } from './repeated-sources.ts';
 
 export interface PageHostOptions {
   /** Must advance by the delay of a `sleep` request before that is answered, or no timer becomes due. */
@@ -37,13 +38,19 @@ interface Instances {
   opened: number;
 }
 
+interface Served {
+  readonly id: string;
+  readonly sources: RepeatedSources | undefined;
+  draws: number;
+}
+
 export class PageHost implements FunctionHost {
   readonly #options: PageHostOptions;
   readonly #enqueue: Enqueue;
   readonly #calls = new Map<string, PageCall>();
   readonly #instances = new Map<string, Instances>();
   /** The call that each instance serves, with the number of values that it has drawn. */
-  readonly #serving = new WeakMap<LoadedFunction, { readonly id: string; draws: number }>();
+  readonly #serving = new WeakMap<LoadedFunction, Served>();
   readonly #nowMs = (): number => Math.floor(this.#options.clock.wallMs());
 
   constructor(options: PageHostOptions, enqueue: Enqueue) {
@@ -76,7 +83,8 @@ export class PageHost implements FunctionHost {
     this.#calls.set(id, active);
     const load = (): LoadedFunction => {
       instance = instances.idle.pop() ?? this.#open(definition, instances);
-      this.#serving.set(instance, { id, draws: 0 });
+      const sources = listener.repeatable && new RepeatedSources(listener.repeatable, this.#nowMs);
+      this.#serving.set(instance, { id, sources, draws: 0 });
       return instance;
     };
     this.#enqueue(active, () => active.begin(load));
@@ -107,22 +115,23 @@ export class PageHost implements FunctionHost {
     const random = this.#options.random.fork(`${definition.name} ${instances.opened}`);
     const { onDateRead, draw } = this.#options;
     const loading: { instance?: LoadedFunction } = {};
+    const served = (): Served | undefined =>
+      loading.instance && this.#serving.get(loading.instance);
     const globals = simulatedGlobals({
       nowMs: this.#nowMs,
       dateMs: () => {
         onDateRead?.();
-        return this.#nowMs();
+        return served()?.sources?.dateMs() ?? this.#nowMs();
       },
       mathRandom: () => {
-        const [seeded, call] = [
-          random.next(),
-          loading.instance && this.#serving.get(loading.instance),
-        ];
+        const call = served();
+        const seeded = call?.sources?.random() ?? random.next();
         if (call === undefined || draw === undefined) return seeded;
         call.draws += 1;
         return draw(call.id, call.draws - 1, seeded);
       },
       cryptoRandom: () => random.next(),
+      repeatedUuid: () => served()?.sources?.uuid(),
     });
     loading.instance = compiled.value(globals);
     return loading.instance;

@@ -29,7 +29,10 @@ async function digest(algorithm: string | { readonly name: string }, data: unkno
   );
 }
 
-export function seededCrypto(random: () => number): object {
+export function seededCrypto(
+  random: () => number,
+  repeatedUuid?: () => string | undefined,
+): object {
   const below = (limit: number): number => Math.floor(random() * limit);
   return {
     getRandomValues: (view: unknown) => {
@@ -38,6 +41,7 @@ export function seededCrypto(random: () => number): object {
       return view;
     },
     randomUUID: () =>
+      repeatedUuid?.() ??
       'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replaceAll(/[xy]/gu, (digit) =>
         (digit === 'x' ? below(16) : 8 + below(4)).toString(16),
       ),

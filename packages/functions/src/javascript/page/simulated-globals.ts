@@ -41,17 +41,24 @@ interface Simulation {
   readonly dateMs: () => number;
   readonly mathRandom: () => number;
   readonly cryptoRandom: () => number;
+  readonly repeatedUuid?: () => string | undefined;
 }
 
 /** Properties that the module adds to `globalThis` stay in the returned object. */
-export function simulatedGlobals({ nowMs, dateMs, mathRandom, cryptoRandom }: Simulation): object {
+export function simulatedGlobals({
+  nowMs,
+  dateMs,
+  mathRandom,
+  cryptoRandom,
+  repeatedUuid,
+}: Simulation): object {
   const timeOrigin = nowMs();
   const globals = {
     __proto__: sharedGlobals,
     console: { ...userConsole },
     Date: simulatedDate(dateMs),
     Math: { __proto__: Math, random: mathRandom },
-    crypto: seededCrypto(cryptoRandom),
+    crypto: seededCrypto(cryptoRandom, repeatedUuid),
     performance: { timeOrigin, now: () => nowMs() - timeOrigin, toJSON: () => ({ timeOrigin }) },
     globalThis: {},
   };

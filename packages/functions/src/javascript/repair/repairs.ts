@@ -3,7 +3,7 @@
  * the package, which a page loads when an update has been lost.
  */
 import type { DagDetail, Draft, FunctionDetail } from '@stormglass/contract';
-import { levelTraits } from '@stormglass/core';
+import { DEFAULT_LEVEL, levelTraits } from '@stormglass/core';
 import { isNamed, keyOf, nodesOf } from '../source/parse-module.ts';
 import { type CloudCall, parseCode, type ParsedCode, putsOf } from './cloud-calls.ts';
 import { rewriteAsUpdates } from './rewrite-as-update.ts';
@@ -152,7 +152,7 @@ export function repairsOf(lost: LostUpdate): Repairs {
   const standing = updateWarningsOf(updaters, all, lost);
   const warnings = all.flatMap(warningsOf);
   const writer = writerOf(all, lost);
-  const isSerializable = levelTraits[dag.consistency ?? 'lww'].validatesAll;
+  const isSerializable = levelTraits[dag.consistency ?? DEFAULT_LEVEL].validatesAll;
   const level: readonly Repair[] = isSerializable
     ? []
     : [{ kind: 'serializable', draft: { dag: { ...dag, consistency: 'serializable' } }, warnings }];

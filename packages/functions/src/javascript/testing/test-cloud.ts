@@ -1,7 +1,7 @@
 /**
  * `testCloud`: the bridge's own `cloud`, with its checks and its encoding of values, over keys in memory.
  */
-import { callAddress, invocationLevel } from '@stormglass/core';
+import { callAddress, DEFAULT_LEVEL } from '@stormglass/core';
 import { makeCloud } from '../bridge/cloud.ts';
 import { answerTicket } from '../bridge/host.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
@@ -104,7 +104,7 @@ export function testCloud(options: TestCloudOptions & CallOptions = {}): Cloud {
   const given = { ...inherited, ...own };
   lastRun += 1;
   const { id = `run${lastRun}`, node = 'test', attempt = 1, retry = 0, key } = invocation ?? {};
-  const run = new MemoryRun(invocationLevel(given.consistency, undefined));
+  const run = new MemoryRun(given.consistency ?? DEFAULT_LEVEL);
   const startTimes = earlier?.startTimes ?? new Map<string, string>();
   return cloudOver({ keys, given, startTimes }, run, {
     id,

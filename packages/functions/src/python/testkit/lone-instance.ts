@@ -13,7 +13,13 @@ import {
   DEFAULT_SETTINGS,
   unsignedPlaceholderOf,
 } from '@stormglass/core';
-import type { CloudReply, CloudRequest, FunctionCall, Outcome } from '@stormglass/runtime';
+import type {
+  CloudReply,
+  CloudRequest,
+  FunctionCall,
+  Outcome,
+  Repeatable,
+} from '@stormglass/runtime';
 import { PythonCall } from '../python-call.ts';
 import { readPython } from '../read-python.ts';
 import { type OnFrame, OutgoingFrame, readFrames } from '../wire.ts';
@@ -29,6 +35,7 @@ instance.adapt_interpreter()
 instance.serve(own, load)`;
 
 export interface Options extends Pick<FunctionDefinition, 'annotations'> {
+  readonly repeatable?: () => Repeatable;
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
   /** Without a reply, a map of keys answers. `later` is never answered, unless the test calls `reply`. */
@@ -106,6 +113,7 @@ export class LoneInstance implements Disposable {
       const running = new PythonCall({
         call: { id: 'e1#run1.2.node', definition, arguments: texts, ...more },
         listener: {
+          repeatable: this.#options.repeatable?.(),
           log: (level, text) => void this.lines.push(`${level} ${text}`),
           request: (request, reply, line) => {
             this.requestLines.push(line);

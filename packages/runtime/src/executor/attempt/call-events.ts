@@ -17,7 +17,7 @@ import {
   type SkipReason,
   versionOf,
 } from '@stormglass/core';
-import { ACCESSES_TRACED_MAX } from '../../limits.ts';
+import { ACCESSES_TRACED_MAX, CLOCK_CHANGES_TRACED_MAX } from '../../limits.ts';
 import type { Outcome } from '../../ports/function-host.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Call } from './local-attempt.ts';
@@ -32,7 +32,8 @@ type FinishedEvent = Extract<RuntimeEvent, { kind: 'function.finished' }>;
 type Origin = Pick<Call, 'local' | 'path' | 'worker' | 'executor'>;
 
 /** A function call, or a composite call that consists of nested calls. */
-export interface TracedCall extends Origin, Pick<Call, 'retry' | 'startedUs' | 'session'> {
+export interface TracedCall
+  extends Origin, Pick<Call, 'retry' | 'startedUs' | 'session' | 'clock' | 'usesSeed'> {
   readonly definition: {
     readonly name: string;
     readonly parameters: readonly { readonly name: string }[];
@@ -100,6 +101,8 @@ export function emitFinished(
     durationUs: clock.nowUs() - call.startedUs,
     ...describeOutcome(outcome, call),
     ...(call.retry > 0 && { retry: call.retry }),
+    ...(call.clock && { clock: call.clock.slice(0, CLOCK_CHANGES_TRACED_MAX) }),
+    ...(call.usesSeed && { usedSeed: true }),
     ...(isDropped && droppedFields(call.session)),
   });
 }

@@ -63,6 +63,8 @@ import type { RequestBases } from './request-basis.ts';
 import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
+import type { ClockReadings } from '../../protocol/values/clock-readings.ts';
+import { AttemptClocks } from './attempt-clocks.ts';
 
 /** The position of a nested call among its enclosing calls. */
 export interface Nesting {
@@ -165,6 +167,10 @@ export interface Call extends CallId {
   expiries?: Map<Key, number>;
   /** Created at the first chunk. */
   stream?: Streaming;
+  /** The function's readings of the clock so far. */
+  clock?: ClockReadings | undefined;
+  /** The function may have drawn a UUID or a random number from the run's seed. */
+  usesSeed?: true | undefined;
   /** The call has made an unsafe request. */
   hasSent?: true;
   /**
@@ -265,6 +271,7 @@ export class LocalAttempt {
   readonly calls = new Set<Call>();
   readonly callees: Callees;
   readonly traceRoom: TraceRoom = { left: NESTED_CALLS_TRACED_MAX };
+  readonly clocks = new AttemptClocks();
   /** Nested calls here that have begun and not ended. */
   nestedInProgress = 0;
   /** A call here has used `cloud.invoke`. */

@@ -85,7 +85,7 @@ interface Fetches {
   readonly open: Map<number, Fetch>;
 }
 
-type SentWith = Pick<Extract<OutboundAsk, { type: 'fetch' }>, 'items' | 'key'>;
+type SentWith = Pick<Extract<OutboundAsk, { type: 'fetch' }>, 'items' | 'key' | 'clocks'>;
 
 const NO_KEYS: SentWith = {};
 const INTERRUPTED = {
@@ -380,7 +380,7 @@ export class OutboundCalls {
     fetches.sent.set(fetch.id, fetch);
     const timeoutMs = call.definition.timeoutMs + FETCH_GRACE_MS;
     const { request, streams } = fetch;
-    const { items, key } = isSafeRequest(request) ? NO_KEYS : this.#keysOf(call, fetch);
+    const { items, key, clocks } = isSafeRequest(request) ? NO_KEYS : this.#keysOf(call, fetch);
     const ask = {
       type: 'fetch',
       fetch: request,
@@ -389,6 +389,7 @@ export class OutboundCalls {
       ...(call.definition.streamFetch === true && { streamsAnyType: true as const }),
       ...(items && { items }),
       ...(key && { key }),
+      ...(clocks && { clocks }),
     } as const;
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
       if (answer.type !== 'executor.fetched') return;
@@ -422,7 +423,8 @@ export class OutboundCalls {
     call.local.hasKeyedRequests ||= key !== undefined;
     const warning = hasReadKey && key === undefined ? warningOfHiddenKey(start, call) : undefined;
     if (warning !== undefined) call.traceBudget?.log('warn', warning);
-    return { key, items: sentItemsOf(start, call, { hasReadKey, showsCallKey }) };
+    const items = sentItemsOf(start, call, { hasReadKey, showsCallKey });
+    return { key, items, clocks: call.local.clocks.take() };
   }
 
   #awaitEnd(call: Call, fetches: Fetches, fetch: Fetch): void {

@@ -103,6 +103,7 @@ export class DealtList {
         ),
         ...(mayUseKeys && whole.eachKey === undefined && { digests: whole.digests() }),
         traceRoom: roomOf(at + 1),
+        ...local.clocks.field,
         session,
       });
     });
@@ -123,6 +124,7 @@ export class DealtList {
     const { share, results, failed, session } = message;
     if (this.#ends.has(share)) return;
     this.#addTally(message.traceRoom, message.omittedCalls);
+    this.#list.step.frame.local.clocks.add(message.clocks);
     this.#take(share, { results, failed, isStopped: false, sessions: [session] });
   }
 

@@ -12,6 +12,7 @@ import {
 import * as z from 'zod';
 import { migrateFetchOutcome } from '@stormglass/migrations';
 import { sentItem } from './family-keys.ts';
+import { callClocks } from './clock-readings.ts';
 
 const headers = z.array(z.tuple([z.string(), z.string()]));
 
@@ -150,6 +151,8 @@ export const outboundAsk = z.discriminatedUnion('type', [
     /** The list items whose idempotency key the request carries, innermost first. */
     items: z.array(sentItem).optional(),
     key: requestKey.optional(),
+    /** For an unsafe request: the attempt's clock readings that no earlier request has carried. */
+    clocks: callClocks.optional(),
   }),
   /** Asks which of a list's idempotency keys the run has already sent, before the list starts again. */
   z.object({ type: z.literal('sent-list'), list: z.string() }),

@@ -2,9 +2,9 @@
  * Accepts or refuses a request to invoke, before it becomes an invocation.
  */
 import {
+  DEFAULT_LEVEL,
   fail,
   type Failure,
-  invocationLevel,
   mayBeSessionToken,
   type Result,
   succeed,
@@ -64,7 +64,7 @@ export const admit = (
   }
   return succeed({
     plan,
-    level: invocationLevel(request.consistency, plan.dag),
+    level: request.consistency ?? plan.dag.consistency ?? DEFAULT_LEVEL,
     timeoutMs: request.timeoutMs ?? plan.timeoutMs,
   });
 };
@@ -137,7 +137,7 @@ export const refuse = (
     type: 'invoked',
     request: request.request,
     invocation: request.invocation,
-    consistency: request.consistency ?? 'lww',
+    consistency: request.consistency ?? DEFAULT_LEVEL,
     attempts: 0,
     durationUs: 0,
     results: new Map(),

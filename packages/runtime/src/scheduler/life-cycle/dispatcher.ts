@@ -26,6 +26,7 @@ import { deadlineUsOf } from '../state/run-time.ts';
 import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { sendersInOrder } from '../state/external-effects.ts';
+import { addClocks } from '../../protocol/values/clock-readings.ts';
 
 export interface DispatcherOptions {
   readonly ports: Ports;
@@ -110,6 +111,8 @@ export class Dispatcher {
     const timeoutMs = Math.max(0, (deadlineUsOf(invocation) - ports.clock.nowUs()) / 1_000);
     const controllerAheadMs = ports.clock.controllerAheadMs?.();
     const { nominalStartMs = Math.floor(ports.clock.wallMs()) } = request;
+    const sent = invocation.externalEffects.clocks;
+    const clocks = sent?.size ? addClocks(new Map(request.clocks), sent) : request.clocks;
     const executors = executorsOf(schedule);
     const messages = executors.map((executor) => {
       const message: MessageOf<'executor.start'> = {
@@ -151,6 +154,8 @@ export class Dispatcher {
         isTokenBinding: request.isTokenBinding,
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
         nominalStartMs,
+        seed: request.seed,
+        ...(clocks && { clocks }),
         ...(request.family !== undefined && { family: request.family }),
         ...(mayHaveSent(invocation) && { hasSent: true }),
         ...((plan.onMismatch === 'stop' || request.onMismatch !== undefined) && {

@@ -286,6 +286,7 @@ export class Gate {
           path: node,
           attempt,
           writtenBy: message.basis?.writtenBy,
+          clocks: ask.clocks,
         });
       if (isUnsafe && ask.key !== undefined)
         onExternalEffect(invocation, { kind: 'keyed-request' });

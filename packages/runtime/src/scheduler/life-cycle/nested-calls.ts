@@ -2,11 +2,17 @@
  * Handles the scheduler's side of nested calls. It resolves the callees of `cloud.invoke` and the targets of
  * `cloud.start`, and counts both in spaces that have limits. Neither kind of request waits in the run queue.
  */
-import { type Failure, spaceFull, succeed } from '@stormglass/core';
+import {
+  checkCalleeLevel,
+  type ConsistencyLevel,
+  type Failure,
+  spaceFull,
+  succeed,
+} from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { RemoteNodes } from '../placement/remote-nodes.ts';
-import { type Plans, subDagsOfInvoked, withInvoked } from '../registry/plan.ts';
+import { type Plan, type Plans, subDagsOfInvoked, withInvoked } from '../registry/plan.ts';
 import type { Attempt } from '../state/attempt.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import type { Invocations } from './invocations.ts';
@@ -26,6 +32,15 @@ const nestedWait = (dag: string): Failure => ({
   detail: `The DAG ${dag} has a wait, and a function cannot be suspended. Make it a node of the calling DAG.`,
   dag,
 });
+
+/** The reason why a run at this level may not invoke the callee. */
+function checkLevels(level: ConsistencyLevel, callee: Plan): Failure | undefined {
+  const dags = [...(subDagsOfInvoked(callee) ?? [])];
+  return [
+    ...dags.map(([name, { consistency }]) => checkCalleeLevel(level, 'dag', { name, consistency })),
+    ...callee.definitions.values().map((one) => checkCalleeLevel(level, 'function', one)),
+  ].find((failure) => failure !== undefined);
+}
 
 export class NestedCalls {
   readonly #options: NestedCallsOptions;
@@ -85,7 +100,9 @@ export class NestedCalls {
       return;
     }
     const callee = found.value;
-    const refusal = callee.hasWaits ? nestedWait(name) : remote.refusalOn(worker, callee);
+    const refusal = callee.hasWaits
+      ? nestedWait(name)
+      : (checkLevels(invocation.level, callee) ?? remote.refusalOn(worker, callee));
     if (refusal !== undefined) {
       refuse(refusal);
       return;

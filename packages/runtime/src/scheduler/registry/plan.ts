@@ -313,9 +313,10 @@ function dagOfFunction(name: FunctionName, registry: RegistryLookup): Dag | unde
   const definition = registry.function(name);
   if (definition === undefined) return undefined;
   const nodes = [{ id: name, function: name }];
+  const { consistency } = definition;
   // A function that was supplied with the request has only an internal version number, which is shown as 0.
   const version = Math.max(0, definition.version);
-  return { name: `function:${name}`, version, nodes, edges: [] };
+  return { name: `function:${name}`, version, nodes, edges: [], consistency };
 }
 
 const notFound = (target: Target): Failure =>

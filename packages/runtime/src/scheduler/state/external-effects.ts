@@ -4,6 +4,7 @@
  */
 import type { Failure, Key } from '@stormglass/core';
 import { isPlatformFault } from '../../protocol/values/failure.ts';
+import { addClocks, type CallClocks } from '../../protocol/values/clock-readings.ts';
 
 export interface ExternalEffects {
   /** An attempt has been allowed a flush, a commit, a message, a chunk or an unsafe request. */
@@ -20,6 +21,8 @@ export interface ExternalEffects {
    * sent the request. Each entry holds the last attempt in which that happened. Oldest first.
    */
   readonly writers?: Map<Key, Map<string, number>>;
+  /** The clock readings that led up to the unsafe requests. Changed in place, like `senders`. */
+  readonly clocks?: CallClocks;
   /** At least one of the unsafe requests had an idempotency key. */
   readonly hasKeyedRequests?: true;
   /** A part of the response, or the flush before it, has left. */
@@ -38,6 +41,7 @@ export type ExternalEffect =
       readonly path: string;
       readonly attempt: number;
       readonly writtenBy?: ReadonlyMap<Key, string> | undefined;
+      readonly clocks?: CallClocks | undefined;
     }
   | { readonly kind: 'commit'; readonly commit: NonNullable<ExternalEffects['commit']> };
 
@@ -74,7 +78,8 @@ export function afterExternalEffect(
         if (ofKey.get(writer) !== effect.attempt) ofKey.delete(writer);
         writers.set(key, ofKey.set(writer, effect.attempt));
       }
-      return before.senders ? before : { ...before, senders, writers };
+      const clocks = addClocks(before.clocks ?? new Map(), effect.clocks);
+      return before.senders ? before : { ...before, senders, writers, clocks };
     }
   }
 }

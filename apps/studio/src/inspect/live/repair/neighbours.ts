@@ -1,6 +1,6 @@
 /** The other DAGs that a repair of one DAG reaches. Pure. */
 import type { DagDetail } from '@stormglass/contract';
-import { functionsCalledBy, levelTraits, withSubDags } from '@stormglass/core';
+import { DEFAULT_LEVEL, functionsCalledBy, levelTraits, withSubDags } from '@stormglass/core';
 
 type Dag = Pick<DagDetail, 'name' | 'nodes' | 'consistency'>;
 
@@ -24,6 +24,8 @@ export function sharersOf(dag: Dag, dags: readonly Dag[]): readonly (readonly st
 /** The DAGs whose runs fail once the named one is serializable. */
 export const weakerContainersOf = (name: string, dags: readonly Dag[]): readonly string[] =>
   dags
-    .filter((dag) => dag.name !== name && !levelTraits[dag.consistency ?? 'lww'].validatesAll)
+    .filter(
+      (dag) => dag.name !== name && !levelTraits[dag.consistency ?? DEFAULT_LEVEL].validatesAll,
+    )
     .filter((dag) => reachedBy(dag, dags).has(name))
     .map((dag) => dag.name);

@@ -1,6 +1,6 @@
 /** The experiment, still without data, of a DAG or function with this browser's drafts, inputs and level. */
 import { type Experiment, secondRun } from '@stormglass/contract/lab';
-import { canonicalJson } from '@stormglass/core';
+import { canonicalJson, DEFAULT_LEVEL } from '@stormglass/core';
 import { programOf } from '@stormglass/lab/races';
 import type { Subject } from '../../../base/address/addresses.ts';
 import type { Backend } from '../../../base/backend/backend.ts';
@@ -81,7 +81,7 @@ export async function dagExperiment(backend: Backend, subject: Subject): Promise
     responses: last?.responses ?? (mayFetch ? await lastResponses(backend, subject) : undefined),
     ...programOf(name, graph, { functions, subDags }),
     arguments: inputs,
-    level: graph.consistency ?? 'lww',
+    level: graph.consistency ?? DEFAULT_LEVEL,
   });
   const hasSameNodes =
     last?.dag.nodes.length === nodes.length &&

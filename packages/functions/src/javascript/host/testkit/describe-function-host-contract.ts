@@ -8,12 +8,14 @@ import type {
   DecodedValues,
   FunctionHost,
   Outcome,
+  Repeatable,
 } from '@stormglass/runtime';
 import { afterEach, describe, expect, test } from 'vitest';
 
 type RequestHandler = (request: CloudRequest, reply: (reply: CloudReply) => void) => void;
 
 export interface StageCall {
+  readonly repeatable?: Repeatable;
   readonly id?: string;
   /** JSON texts; `undefined` leaves a default to the function. */
   readonly arguments?: readonly (string | undefined)[];
@@ -54,6 +56,7 @@ export class HostStage {
           callers: call.callers,
         },
         {
+          repeatable: call.repeatable,
           request: (request, reply) => {
             this.requests.push(request);
             if (answer === undefined) reply({ status: 'done' });

@@ -252,7 +252,7 @@ class CloudburstConnection:
         return (required if len(required) >= count else ports)[-count:]
 
     def _start_function(self, name: str, args: tuple[Any, ...]) -> CloudburstFuture:
-        return self._start(f"functions/{quote(name, '')}", {name: builtins.list(args)})
+        return self._start(f"functions/{quote(name, '')}", {name: builtins.list(args)}, consistency="lww")
 
     def _start(
         self, path: str, given: Mapping[str, builtins.list[Any]], key: str | None = None, **fields: Any
