@@ -40,7 +40,6 @@ export { SentRequests } from './gateway/sent-requests.ts';
 export { KeyedRequests } from './gateway/judge/keyed-requests.ts';
 export { RequestAccount } from './gateway/judge/request-account.ts';
 export {
-  isKeylessCase,
   isMarkOfRepeat,
   marksOfFindings,
   withRemedyOfEnd,
@@ -393,3 +392,4 @@ export {
   clockReadings,
   type ClockReadings,
 } from './protocol/values/clock-readings.ts';
+export { taggedDigits } from './protocol/values/drawn-uuids.ts';

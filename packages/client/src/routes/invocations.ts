@@ -48,7 +48,7 @@ import { skippingUnknownEvents } from '../unknown-values.ts';
 const path = (id: string) => `/api/v1/invocations/${segmentOf(id)}`;
 
 export interface InvokeOptions extends IdempotentOptions {
-  /** The run commits and flushes nothing. With `true` it sends requests, with `hold` only safe ones. */
+  /** The run commits and flushes nothing, and sends only safe requests. `hold` means `true`. */
   readonly dryRun?: boolean | 'hold' | undefined;
 }
 

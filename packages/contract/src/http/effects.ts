@@ -73,8 +73,8 @@ const keyedRequest = z.object({
 /** The request at which a run has stopped with `retry-does-not-fit`, beside the one that it does not fit. */
 const requestMismatch = z.object({
   /**
-   * `moved`: the same content under another key. `reused-key`: the reverse. `unknown`: there is no
-   * `earlier`.
+   * `moved`: the same content under another key. `reused-key`: the reverse. `replaced`: a restarted call
+   * made it in place of `earlier`. `unknown`: there is no `earlier`.
    */
   kind: z.string(),
   earlier: keyedRequest.optional(),

@@ -63,7 +63,7 @@ const rerun = z
   });
 export type Rerun = z.infer<typeof rerun>;
 
-/** How a run with `?dryRun=hold` answers the requests of its functions. */
+/** How a dry run answers the requests of its functions. */
 const hold = z.strictObject({
   /** The run whose keys and recorded responses it has. By default that of `rerun`. */
   invocation: z.string().optional(),
@@ -251,7 +251,9 @@ export const invocationStatus = z.object({
   error: problem.optional(),
   /** The arguments of the request. Lists omit them if they are long. */
   arguments: z.record(z.string(), z.unknown()).optional(),
-  /** If `arguments` has the text `"[not kept]"`: whether it stands in for a value that the history left out. */
+  /**
+   * If `arguments` has the text `"[not kept]"`: whether it stands in for a value that the history left out.
+   */
   lacksArguments: z.boolean().optional(),
   /** In a list, the beginning of the JSON text that was too long. */
   argumentsPreview: z.string().optional(),

@@ -9,8 +9,6 @@ export const recordedResponse = z.object({
   statusText: z.string().optional(),
   /** Only after a redirect: where the response came from. */
   redirectedTo: z.string().optional(),
-  /** The status, 301 or 302, of a redirect that turned a POST into a GET. */
-  becameGetAt: z.number().int().optional(),
   /** Names are in lower case. A header that came several times is a list. */
   headers: z.record(z.string(), z.union([z.string(), z.array(z.string())])).optional(),
   body: z.string().optional(),

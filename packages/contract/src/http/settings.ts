@@ -81,8 +81,8 @@ export const functionSettings = {
     .enum(keyOrigins)
     .optional()
     .describe(
-      "Who generates the function's idempotency keys. Identical requests under two of your " +
-        'own keys count as separate operations.',
+      'With `own`, the default, identical requests under two idempotency keys are separate ' +
+        'operations. Say `drawn` if a package makes the keys from random bytes.',
     ),
   keepWarm: z
     .number()

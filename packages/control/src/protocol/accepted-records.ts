@@ -332,10 +332,13 @@ export const concern = z.preprocess(
     z.object({
       type: z.literal('repeated-request'),
       ...concernFields,
-      /** These three fields are as in the run's mark. */
+      /** These four fields are as in the run's mark. */
       host: z.string(),
       cases: z.array(z.string()),
       isAbandoned: z.boolean(),
+      conflictKey: z.string().optional(),
+      /** The run has kept no record of one of these requests, so its retry cannot account for that one. */
+      isUnknownToRetry: z.boolean().optional(),
     }),
   ]),
 );
@@ -403,7 +406,6 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
         statusText: z.string(),
         url: z.string(),
         isRedirected: z.boolean(),
-        becameGetAt: z.number().optional(),
         headers: z.array(z.tuple([z.string(), z.string()])),
         body: z.string(),
         isBase64Encoded: z.boolean(),

@@ -3,7 +3,7 @@
  */
 import { groupNodeOf } from '@stormglass/contract';
 import { copyOfText, type Failure, type InvocationId } from '@stormglass/core';
-import { isKeylessCase, isMarkOfRepeat, isPlatformFault, noteIdOf } from '@stormglass/runtime';
+import { isMarkOfRepeat, isPlatformFault, noteIdOf } from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { Concern } from './accepted-records.ts';
 import type { Program } from './program.ts';
@@ -134,9 +134,9 @@ function failedMemberOf(run: RunRecord): Member {
     : member;
 }
 
-/** Whether a retry takes over the concern. A retry accounts only for its run's keyed requests. */
+/** Whether a retry takes over the concern. */
 export const passesToRetry = (concern: Concern): boolean =>
-  concern.type === 'repeated-request' && !concern.cases.some((caseId) => isKeylessCase(caseId));
+  concern.type === 'repeated-request' && concern.isUnknownToRetry !== true;
 
 /**
  * Whether the concern keeps its whole run beyond `HISTORY_DAYS`. Few reasons do, because operators rely on

@@ -3,7 +3,7 @@
  * recorded responses of an earlier run. Only the controller accepts such a request.
  */
 import type { HoldOptions } from '@stormglass/contract';
-import { fail, movedPath, type Result, segmentIdOf, succeed } from '@stormglass/core';
+import { fail, hasMask, movedPath, type Result, segmentIdOf, succeed } from '@stormglass/core';
 import {
   type FetchOutcome,
   type Hold,
@@ -48,7 +48,7 @@ async function recordedIn(
       count += 1;
       const text = await traces.response(segmentIdOf(run.id, segment), String(request));
       const { digest, ...response } = parseArchived(text) ?? {};
-      if (digest === undefined || recorded.has(digest)) continue;
+      if (digest === undefined || recorded.has(digest) || hasMask(response.body ?? '')) continue;
       length += text?.length ?? 0;
       if (length <= RECORDED_LENGTH_MAX)
         own.set(digest, [...(own.get(digest) ?? []), outcomeOfMock(response, '')]);

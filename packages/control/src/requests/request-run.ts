@@ -35,8 +35,8 @@ export interface RunBody {
     readonly hold?: HoldOptions | undefined;
   };
   readonly drafted?: BoundDraft | undefined;
-  /** With `hold`, only safe requests are sent. */
-  readonly dryRun?: 'true' | 'hold' | undefined;
+  /** Nothing is committed, and only safe requests are sent. */
+  readonly isDryRun?: boolean | undefined;
 }
 
 export interface RunCaller extends Pick<SubmitOptions, 'onClose' | 'onRun'> {
@@ -45,7 +45,7 @@ export interface RunCaller extends Pick<SubmitOptions, 'onClose' | 'onRun'> {
   readonly isAsync?: boolean;
   readonly actor?: string | undefined;
   readonly traceparent?: string | undefined;
-  /** Needed for a dry run that holds its requests. */
+  /** Needed for a dry run. */
   readonly traces?: PastTraces | undefined;
 }
 
@@ -121,7 +121,7 @@ export async function bindRun(
   body: RunBody,
 ): Promise<Result<BoundRequest | { readonly newest: string }>> {
   const { raw, options, drafted } = body;
-  const [brought, isDryRun] = [drafted?.definitions, body.dryRun !== undefined || undefined];
+  const [brought, isDryRun] = [drafted?.definitions, body.isDryRun || undefined];
   const found = hasGiven(body)
     ? await bindGiven(services, target, {
         rawBody: raw,
@@ -151,8 +151,8 @@ async function submitTrial(
   body: RunBody,
   caller: RunCaller,
 ): Promise<Requested> {
-  if (body.dryRun === 'hold') {
-    const traces = must(caller.traces, 'a dry run that holds has the traces of earlier runs');
+  if (body.isDryRun === true) {
+    const traces = must(caller.traces, 'a dry run has the traces of earlier runs');
     const hold = { invocation: body.options.rerun?.invocation, ...body.options.hold };
     return submitHeld(services, await bindHold(services, traces, request, hold), caller);
   }
@@ -189,7 +189,7 @@ export function requestRun(
   body: RunBody,
   caller: RunCaller = {},
 ): Promise<Requested> {
-  if ((body.drafted ?? body.dryRun) !== undefined || hasGiven(body))
+  if (body.drafted !== undefined || body.isDryRun === true || hasGiven(body))
     return requestTrial(services, target, body, caller);
   const bound = bindTarget[target.kind](services.catalog, target.name, body.raw, body.options);
   return submit(services, bound, caller);

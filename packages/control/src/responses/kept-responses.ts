@@ -51,11 +51,10 @@ const changeKeyed = ({ attempt, request }: Keyed, change: (text: string) => stri
 });
 
 function changeTexts(given: ResponseRecord, change: (text: string) => string): ResponseRecord {
-  const { outcome, unsafe, intent, returned, claim } = given;
+  const { outcome, unsafe, intent, returned } = given;
   const record = {
     ...given,
     ...(unsafe && { unsafe: { ...unsafe, host: change(unsafe.host) } }),
-    ...(claim?.otherKey !== undefined && { claim: { ...claim, otherKey: change(claim.otherKey) } }),
     ...(returned && { returned: { ...returned, value: change(returned.value) } }),
     ...(intent && {
       intent: {
@@ -80,7 +79,7 @@ function changeTexts(given: ResponseRecord, change: (text: string) => string): R
 
 function publicFormOf(outcome: FetchOutcome): RecordedResponse {
   if (outcome.type === 'error') return { error: { code: outcome.code, message: outcome.message } };
-  const { status, statusText, url, isRedirected, becameGetAt, body, isBase64Encoded } = outcome;
+  const { status, statusText, url, isRedirected, body, isBase64Encoded } = outcome;
   const byName = Map.groupBy(outcome.headers, ([name]) => name.toLowerCase());
   const headers = Array.from(byName, ([name, pairs]) => {
     const values = pairs.map(([, value]) => value);
@@ -90,7 +89,6 @@ function publicFormOf(outcome: FetchOutcome): RecordedResponse {
     status,
     statusText,
     redirectedTo: isRedirected ? url : undefined,
-    becameGetAt,
     headers: Object.fromEntries(headers),
     body,
     isBase64Encoded,

@@ -6,7 +6,7 @@
 
 /**
  * - `not-sent`: its lookup, connection or handshake failed, or it was not allowed.
- * - `rejected`: it got a 4xx, or a 301 at which it was to stop.
+ * - `rejected`: it got a 4xx, a 301 that was not followed, or with `judgeBody` a refusal in its body.
  * - `failed`: it got a 5xx.
  * - `unknown`: it was sent, and got no answer.
  * - `acted`: it got anything else. A redirect counts, whatever follows it, except for 307 and 308.
@@ -42,7 +42,3 @@ export function countDeliveries(all: readonly Delivery[]): Record<Delivery, numb
   for (const delivery of all) counts[delivery] += 1;
   return counts;
 }
-
-/** The warning for a POST that a 301 or 302 redirect turned into a GET of this URL. */
-export const becameGetText = (status: number, url: string): string =>
-  `A ${status} turned the POST into a GET of ${url}, without its body. Check that the service acted on the POST.`;

@@ -61,8 +61,8 @@ export interface SharedSettings {
 }
 
 /**
- * Where a function's idempotency keys come from. `own`: the author chooses them. `drawn`: a package generates
- * a random key for each request.
+ * Where a function's idempotency keys come from. `own`, the default: the author chooses them, or they are
+ * UUIDs, which the platform recognizes. `drawn`: a package makes a key from random bytes for each request.
  */
 export const keyOrigins = ['own', 'drawn'] as const;
 

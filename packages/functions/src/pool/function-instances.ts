@@ -19,6 +19,8 @@ const SEPARATE_MS = 10_000;
 export class FunctionInstances<Call> {
   readonly definition: FunctionDefinition;
   readonly budget: MemoryBudget;
+  /** The dry run that has these instances to itself. */
+  readonly dryRun: string | undefined;
   /** Calls between their start and their end, with or without an instance. */
   calls = 0;
   /** Instances that have a call, but whose process is not ready for it yet. */
@@ -49,7 +51,9 @@ export class FunctionInstances<Call> {
     definition: FunctionDefinition,
     budget: MemoryBudget,
     onWarmth: (isWarm: boolean) => void,
+    dryRun?: string,
   ) {
+    this.dryRun = dryRun;
     this.#onWarmth = onWarmth;
     this.budget = budget;
     this.#sandboxesMbMax = budget.sandboxesMbMax(definition);

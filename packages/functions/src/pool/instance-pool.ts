@@ -14,6 +14,11 @@ const MEASURE_INTERVAL_MS = 20;
  */
 const BURST_MARGIN_MB = 128;
 
+const labelOf = (definition: FunctionDefinition, dryRun: string | undefined): string =>
+  dryRun === undefined
+    ? functionVersionId(definition)
+    : `${functionVersionId(definition)} ${dryRun}`;
+
 export class InstancePool<Call> {
   /** As in `FunctionHost`. */
   onWarmth: ((versionId: string, isWarm: boolean) => void) | undefined;
@@ -26,14 +31,20 @@ export class InstancePool<Call> {
   readonly #sweeps = new Map<MemoryBudget, NodeJS.Timeout>();
   #measuredMs = Number.NEGATIVE_INFINITY;
 
-  of(definition: FunctionDefinition, budget: MemoryBudget): FunctionInstances<Call> {
-    const label = functionVersionId(definition);
+  /** @param dryRun as in `FunctionCall` */
+  of(
+    definition: FunctionDefinition,
+    budget: MemoryBudget,
+    dryRun?: string,
+  ): FunctionInstances<Call> {
+    const label = labelOf(definition, dryRun);
     let instances = this.#functions.get(label);
     if (instances === undefined) {
-      this.#disposeReplaced(definition);
-      instances = new FunctionInstances<Call>(definition, budget, (isWarm) =>
-        this.onWarmth?.(label, isWarm),
-      );
+      this.#disposeReplaced(definition, dryRun);
+      const onWarmth = (isWarm: boolean): void => {
+        if (dryRun === undefined) this.onWarmth?.(label, isWarm);
+      };
+      instances = new FunctionInstances<Call>(definition, budget, onWarmth, dryRun);
       this.#functions.set(label, instances);
     }
     this.#uses += 1;
@@ -69,7 +80,7 @@ export class InstancePool<Call> {
 
   forgetEmpty(instances: FunctionInstances<Call>): void {
     if (!instances.isEmpty || instances.calls > 0) return;
-    this.#functions.delete(functionVersionId(instances.definition));
+    this.#functions.delete(labelOf(instances.definition, instances.dryRun));
   }
 
   functionNames(): readonly string[] {
@@ -127,10 +138,14 @@ export class InstancePool<Call> {
     return false;
   }
 
-  /** A draft, or a waiting run's copy, replaces no version that is kept warm. */
-  #disposeReplaced({ space, name, version }: FunctionDefinition): void {
+  /**
+   * A draft, or a waiting run's copy, replaces no version that is kept warm. A dry run replaces only other
+   * dry runs.
+   */
+  #disposeReplaced({ space, name, version }: FunctionDefinition, dryRun: string | undefined): void {
     for (const other of this.#functions.values()) {
       const { definition } = other;
+      if (dryRun !== undefined && other.dryRun === undefined) continue;
       if (other.kept > 0 && version < definition.version) continue;
       if (definition.name === name && definition.space === space) this.#disposeIdle(other);
     }

@@ -301,7 +301,7 @@ export class PooledHost implements FunctionHost {
 
   #add(runner: Runner, call: FunctionCall, listener: CallListener): PooledCall {
     this.#lastSlot += 1;
-    const instances = this.pool.of(call.definition, runner.memory);
+    const instances = this.pool.of(call.definition, runner.memory, call.dryRun);
     instances.calls += 1;
     const active = runner.makeCall({ slot: this.#lastSlot, call, listener, instances, runner });
     this.calls.set(active.slot, active);

@@ -92,7 +92,10 @@ export class PythonCall {
   #fetches: PythonFetches | undefined;
   /** The values of a generator that does not stream, and the length of their list's text. */
   #yielded: { readonly texts: string[]; length: number } | undefined;
-  /** Why a part was refused. Parts get no reply, so each request is answered with this until a `drain` has been. */
+  /**
+   * Why a part was refused. Parts get no reply, so each request is answered with this until a `drain` has
+   * been.
+   */
   #partError: { readonly error: unknown } | undefined;
   #isPartDeclined = false;
   /** Absent until the function first reads `cloud.aborted`. */
@@ -110,7 +113,8 @@ export class PythonCall {
     const head = ['"call"', json(call.id), json(this.#cloud.invocation), leftMs];
     const values = options.loadsOnly === true ? 'null' : argumentsText(call, frame);
     const { repeatable } = options.listener;
-    const sources = [drawnDigits(repeatable, 'python'), repeatable?.earlierClock()];
+    const digits = drawnDigits(repeatable, 'python');
+    const sources = [digits && `${digits}${repeatable?.uuidTag()}`, repeatable?.earlierClock()];
     const rest = [handler, call.isOfEndpoint === true, ...sources].map((one) => json(one ?? null));
     frame.send(socket, ...head, values, ...rest);
   }

@@ -16,6 +16,14 @@ test('a finding of format 17 has an unknown case and an empty key', () => {
   expect(migrateFinding({ kind: 'moved' })).toEqual({ kind: 'moved', id: UNKNOWN_CASE, key: '' });
 });
 
+test('a response that went to another key counts as a reused key', () => {
+  const finding = { id: 'a', key: 'invoice:1' };
+  expect(migrateFinding({ ...finding, kind: 'reused-response' })).toEqual({
+    ...finding,
+    kind: 'reused-key',
+  });
+});
+
 test('reused responses follow the other findings', () => {
   const [moved, reused] = [{ kind: 'moved' }, { kind: 'reused-response' }];
   expect(migrateKeyedRequests({ findings: [moved], reuses: [reused], accounted: ['a'] })).toEqual({

@@ -10,11 +10,17 @@ export const migrateKeptRequest = (request: unknown): unknown =>
     ? { ...request, isAccountedFor: request['committed'] !== undefined }
     : request;
 
-/** Format 17 recorded neither the id of a finding nor its idempotency key. */
-export const migrateFinding = (finding: unknown): unknown =>
-  hasFields(finding) && (finding['id'] === undefined || finding['key'] === undefined)
-    ? { ...finding, id: finding['id'] ?? UNKNOWN_CASE, key: finding['key'] ?? '' }
-    : finding;
+/**
+ * Format 17 recorded neither the id of a finding nor its idempotency key. Up to format 19, a call could get
+ * the response to a request with another key. As with a reused key, its own operation may not have been done.
+ */
+export function migrateFinding(finding: unknown): unknown {
+  if (!hasFields(finding)) return finding;
+  const { id = UNKNOWN_CASE, key = '', kind } = finding;
+  const isCurrent = id === finding['id'] && key === finding['key'] && kind !== 'reused-response';
+  if (isCurrent) return finding;
+  return { ...finding, id, key, ...(kind === 'reused-response' && { kind: 'reused-key' }) };
+}
 
 const listIn = (record: Fields, field: string): readonly unknown[] =>
   Array.isArray(record[field]) ? record[field] : [];

@@ -27,11 +27,17 @@ export function migrateMark(mark: unknown): unknown {
 /** The cause of a `repeated-request` in format 17, which is all that names its host. */
 const CAUSE = /^The service at (?<host>.*) may not have acted exactly once\.$/su;
 
+/** Up to format 19, the case of requests without an idempotency key, of which a run kept no record. */
+const isKeylessCase = (id: unknown): boolean => typeof id === 'string' && id.endsWith(' keyless');
+
 /** In format 17 a `repeated-request` has neither `host` nor `cases`. */
 export function migrateConcern(concern: unknown): unknown {
   if (!hasFields(concern) || concern['type'] !== 'repeated-request') return concern;
   const { host, cases, cause } = concern;
-  if (host !== undefined && cases !== undefined) return migrateMark(concern);
+  if (host !== undefined && Array.isArray(cases))
+    return migrateMark(
+      cases.some(isKeylessCase) ? { ...concern, isUnknownToRetry: true } : concern,
+    );
   const named = typeof cause === 'string' ? CAUSE.exec(cause)?.groups?.['host'] : undefined;
   return migrateMark({
     ...concern,

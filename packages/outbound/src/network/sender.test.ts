@@ -82,18 +82,38 @@ test('a name is resolved once, and only a listed address of it is dialled', asyn
   expect(resolved).toEqual(['api.pay.test']);
 });
 
-test('a POST stops at a 301 on request, and a redirect that makes it a GET is reported', async () => {
+test('a POST fails at a 301, and follows a 302 unless it is told to stop', async () => {
   const [from, to] = [await startRedirector(), await startMockService()];
   const { send } = makeSender([from.host, to.host]);
   const moved = (status: number) => `${from.url}/${status}?${to.url}/there`;
-  const stopping = { method: 'POST', body: 'order', stopAt301: true } as const;
-  expect(await send(moved(301), stopping)).toMatchObject({ status: 301, delivery: 'rejected' });
+  const post = { method: 'POST', body: 'order' } as const;
+  const message = expect.stringContaining(`moved to ${to.url}/there`);
+  for (const library of [{}, { redirect: 'manual', isVerbatim: true }] as const)
+    expect(await send(moved(301), { ...post, ...library })).toMatchObject({
+      message,
+      delivery: 'rejected',
+    });
+  expect(await send(moved(301), { ...post, redirect: 'manual' })).toMatchObject({
+    status: 301,
+    delivery: 'rejected',
+  });
+  expect(await send(moved(302), { ...post, stopAt302: true })).toMatchObject({
+    status: 302,
+    delivery: 'acted',
+  });
   expect(to.received).toEqual([]);
-  expect(await send(moved(301), { method: 'POST' })).toMatchObject({ becameGetAt: 301 });
-  expect(await send(moved(302), stopping)).toMatchObject({ status: 200, becameGetAt: 302 });
-  for (const status of [303, 307])
-    expect(await send(moved(status), stopping)).not.toHaveProperty('becameGetAt');
-  expect(await send(moved(301), { stopAt301: true })).toMatchObject({ status: 200 });
+  expect(await send(moved(302), post)).toMatchObject({ status: 200 });
+  expect(await send(moved(301), { stopAt302: true })).toMatchObject({ status: 200 });
+});
+
+test('with judgeBody, a refusal with the status 200 counts as rejected', async () => {
+  const service = await startMockService(({ body }, response) => void response.end(body));
+  const { send } = makeSender([service.host]);
+  const post = (body: string, judgeBody?: true) =>
+    send(service.url, { method: 'POST', body, judgeBody });
+  expect(await post('{"ok":false}', true)).toMatchObject({ status: 200, delivery: 'rejected' });
+  expect(await post('{"ok":true}', true)).toMatchObject({ delivery: 'acted' });
+  expect(await post('{"ok":false}')).toMatchObject({ delivery: 'acted' });
 });
 
 test('redirects follow the web’s rules, and each hop must be listed', async () => {
@@ -435,7 +455,7 @@ test('the sender states what has become of a request, by its first hop that deci
     ...{
       '303/404': 'acted',
       '302/500': 'acted',
-      '301/cut': 'acted',
+      '302/cut': 'acted',
       '303/away': 'acted',
       '303/307/away': 'acted',
     },

@@ -5,7 +5,7 @@
  * A hop has placeholders, unless its whole URL is a secret. Only the connection gets the values.
  */
 import { networkInterfaces } from 'node:os';
-import { type Delivery, deliveryOfStatus, orUndefined } from '@stormglass/core';
+import { type Delivery, deliveryOfStatus, orUndefined, refusalInBody } from '@stormglass/core';
 import { nodeRunningTimers } from '@stormglass/node';
 import {
   type HeaderList,
@@ -140,6 +140,10 @@ function nextHop(hop: Hop, status: number, location: string, secrets: RequestSec
   return { method: becomesGet ? 'GET' : hop.method, url, headers, body };
 }
 
+const isRefusal = ({ status, body }: Pick<OutboundResponse, 'status' | 'body'>): boolean =>
+  status < 300 &&
+  orUndefined(() => refusalInBody(JSON.parse(new TextDecoder().decode(body)))) !== undefined;
+
 function reasonOf(error: unknown): string {
   // Each address that was tried has an error of its own.
   const cause: unknown = error instanceof AggregateError ? error.errors[0] : error;
@@ -224,27 +228,38 @@ export class Sender {
     const { secrets, progress } = sending;
     let hop = firstHop(request, secrets);
     let isSecretUrl = !URL.canParse(request.url);
-    let becameGetAt: number | undefined;
     for (let redirects = 0; redirects <= REDIRECTS_MAX; redirects += 1) {
       const isDecided = progress.delivery === 'acted';
       const note = (delivery: Delivery): void => {
         if (!isDecided) progress.delivery = delivery;
       };
       const incoming = await this.#exchange(hop, sending, () => note('unknown'));
-      const hasMoved = request.stopAt301 === true && incoming.status === 301 && !isSafeRequest(hop);
+      // Following it would turn the POST into a GET, which succeeds although nothing was done.
+      const hasMoved = incoming.status === 301 && hop.method === 'POST';
       note(hasMoved ? 'rejected' : deliveryOfStatus(incoming.status));
       const location = REDIRECT_STATUSES.has(incoming.status)
         ? incoming.headers.find(([name]) => name === 'location')?.[1]
         : undefined;
-      if (location === undefined || request.redirect === 'manual' || hasMoved) {
+      // A library that implements HTTP itself would follow the redirect.
+      const isFollowed = request.redirect !== 'manual' || request.isVerbatim === true;
+      if (hasMoved && location !== undefined && isFollowed) {
+        incoming.discard();
+        const hidden = secrets.hideInLocation(location);
+        const address = (!isSecretUrl && URL.parse(hidden, hop.url.href)?.href) || hidden;
+        throw failed(
+          `The address has moved to ${address} (301), so the POST had no effect. Send it there.`,
+        );
+      }
+      const stops = request.stopAt302 === true && incoming.status === 302 && !isSafeRequest(hop);
+      if (location === undefined || request.redirect === 'manual' || stops) {
         const response = await receive(incoming, sending);
+        if (request.judgeBody === true && isRefusal(response)) note('rejected');
         const href = hop.url.href.replace(/#.*/u, '');
         const url = isSecretUrl ? secrets.hide(href) : href;
         return {
           ...response,
           url,
           isRedirected: redirects > 0,
-          ...(becameGetAt !== undefined && { becameGetAt }),
           delivery: progress.delivery,
         };
       }
@@ -255,10 +270,7 @@ export class Sender {
       // A value in the location becomes its placeholder, so the next host gets it only if it may.
       const hidden = secrets.hideInLocation(location);
       isSecretUrl ||= hidden !== location;
-      const next = nextHop(hop, incoming.status, hidden, secrets);
-      // Only a 303 says that the service has acted, and that the new address has the result.
-      if (next.method !== hop.method && incoming.status !== 303) becameGetAt = incoming.status;
-      hop = next;
+      hop = nextHop(hop, incoming.status, hidden, secrets);
     }
     throw failed(`The request was redirected more than ${REDIRECTS_MAX} times.`);
   }

@@ -23,8 +23,7 @@ function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
     const { code, message, delivery = deliveryOfLastHop({ code }) } = result;
     return { type: 'error', code, message, delivery };
   }
-  const { status, statusText, url, isRedirected, becameGetAt, delivery, headers, body } =
-    result.value;
+  const { status, statusText, url, isRedirected, delivery, headers, body } = result.value;
   const bytes = Buffer.from(body.buffer, body.byteOffset, body.byteLength);
   const isBase64Encoded = !isUtf8(bytes);
   return {
@@ -33,7 +32,6 @@ function outcomeOf(result: OutboundResult<OutboundResponse>): FetchOutcome {
     statusText,
     url,
     isRedirected,
-    ...(becameGetAt !== undefined && { becameGetAt }),
     headers: headers.map(([name, value]) => [name, value]),
     body: bytes.toString(isBase64Encoded ? 'base64' : 'utf8'),
     isBase64Encoded,

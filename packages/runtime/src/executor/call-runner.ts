@@ -397,6 +397,7 @@ export class CallRunner {
         firstRun: local.start.firstRun,
         nominalStartMs: local.start.nominalStartMs,
         isOfEndpoint: local.start.isOfEndpoint,
+        dryRun: local.start.isDryRun === true ? local.invocation : undefined,
         keyPath: otherKeyPathOf(local.start, spec.id),
         definition: call.definition,
         arguments: values,

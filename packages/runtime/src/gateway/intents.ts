@@ -17,13 +17,6 @@ function itemOf(path: string): string {
   return below.startsWith(`${node}[`) ? below : node;
 }
 
-const takesPlaceOf = (later: Sent, earlier: Sent): boolean =>
-  later.request === earlier.request ||
-  (later.node === earlier.node &&
-    later.method === earlier.method &&
-    later.host === earlier.host &&
-    later.after.toSorted().join() === earlier.after.toSorted().join());
-
 export class Intents {
   readonly #sent = new Map<number, Sent>();
   readonly #interrupted = new Set<Sent>();
@@ -89,19 +82,5 @@ export class Intents {
         url,
         idempotencyKey,
       }));
-  }
-
-  /** The interrupted requests on which their service may have acted twice. */
-  repeated(): Sent[] {
-    return [...this.#interrupted].filter(({ ordinal }) => !this.isObsolete(ordinal));
-  }
-
-  /** Whether the run repeated its lookups after this request, and then sent no replacement for it. */
-  isObsolete(ordinal: number): boolean {
-    const sent = this.#sent.get(ordinal);
-    if (sent?.after.some((key) => this.#askedAgain.has(key)) !== true) return false;
-    return !this.#sent
-      .values()
-      .some((later) => later.ordinal > ordinal && takesPlaceOf(later, sent));
   }
 }

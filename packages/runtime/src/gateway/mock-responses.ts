@@ -53,7 +53,6 @@ export function outcomeOfMock(
     statusText,
     url: redirectedTo ?? url,
     isRedirected: redirectedTo !== undefined,
-    ...(response.becameGetAt !== undefined && { becameGetAt: response.becameGetAt }),
     headers,
     body,
     isBase64Encoded,

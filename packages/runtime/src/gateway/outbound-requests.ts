@@ -146,17 +146,14 @@ export class OutboundRequests {
     this.#runs.delete(invocation);
     if (attempt === undefined) return;
     const results = Promise.all([
-      // This comes first because it creates the repeat guard, which knows which abandoned requests are keyed.
       end.judged && run?.judgeEnd(end.judged, attempt),
-      run?.abandonedBy(attempt) ?? [],
       run?.sent(),
       end.wantsRequests ? run?.requests() : undefined,
     ]);
-    void results.then(([judged, abandoned, sent, requests]) =>
+    void results.then(([judged, sent, requests]) =>
       this.#ports.transport.send(SCHEDULER, {
         type: 'scheduler.outbound-ended',
         invocation,
-        abandoned,
         ...(end.wantsSent && { sent: sent?.all() }),
         ...(requests && { requests }),
         ...judged,

@@ -10,6 +10,7 @@ import {
 } from '../ports/fetch-service.ts';
 import type { MessageOf } from '../protocol/role-message.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
+import { outcomeOfMock } from './mock-responses.ts';
 import { RunRequests } from './run-requests.ts';
 
 const settled = () => new Promise((resolve) => setImmediate(resolve));
@@ -20,6 +21,7 @@ const BEFORE: Record<string, string[]> = { first: ['first'], other: ['other'], a
 function world(refusal?: Failure) {
   const records = new Map<string, ResponseRecord>();
   const refusals: Failure[] = [];
+  let tries = 0;
   const keeper = {
     load: async () => [...records.values()],
     save: async (_id, record) => void records.set(record.key, record),
@@ -31,6 +33,7 @@ function world(refusal?: Failure) {
    */
   const play = async (...lines: string[]) => {
     const sent: string[] = [];
+    const terms = { onMismatch: 'stop', tryNumber: (tries += 1) } as const;
     let line = '';
     const service = {
       digest: ({ method, url }) => `${method} ${url}`,
@@ -38,7 +41,7 @@ function world(refusal?: Failure) {
         sent.push(line);
         const outcome = line.endsWith('…')
           ? new Promise<never>(() => undefined)
-          : fetchFailed('No.');
+          : outcomeOfMock({}, '');
         return { outcome: Promise.resolve(outcome), abort: () => undefined };
       },
     } satisfies Partial<FetchService> as unknown as FetchService;
@@ -55,7 +58,8 @@ function world(refusal?: Failure) {
       onRefused: (failure) => void refusals.push(failure),
     });
     for (line of lines) {
-      const [node = '', method = '', url = ''] = line.split(' ');
+      const [node = '', method = '', path = ''] = line.split(' ');
+      const url = `//pay/${path}`;
       const fetch = {
         method,
         url,
@@ -63,15 +67,21 @@ function world(refusal?: Failure) {
         isBase64Encoded: false,
         redirect: 'follow' as const,
       };
-      const asked = { attempt: 1, node, before: BEFORE[node.replace(/\[.*/u, '')] };
+      const asked = { attempt: 1, node, judge: terms, before: BEFORE[node.replace(/\[.*/u, '')] };
       void run.fetch(asked as unknown as MessageOf<'outbound'>, {
         type: 'fetch',
         fetch,
         timeoutMs: 1,
+        ...(method === 'POST' && {
+          key: { text: '', hasCallKey: false, inContent: [], call: node },
+        }),
       });
       await settled();
     }
-    return { sent, marked: (await run.abandonedBy(1)).map(({ node }) => node) };
+    const end = { terms, attempt: `${tries}/1`, hasFailed: false, isDryRun: false };
+    const { findings } = await run.judgeEnd(end, 1);
+    const marked = [...(findings?.mismatches ?? []), ...(findings?.unaccounted ?? [])];
+    return { sent, marked: marked.map(({ node }) => node) };
   };
   return { play, refusals };
 }
@@ -104,12 +114,10 @@ test("[LEAVE4] an item's answered request keeps the responses of the nodes befor
 
 test('[LEAVE4] a run is marked if another request takes the place of an interrupted one', async () => {
   const [ofTime, ofNext] = [world(), world()];
-  await ofTime.play('first GET token', 'first POST //pay/at-1 …');
-  expect((await ofTime.play('first GET token', 'first POST //pay/at-2')).marked).toEqual(['first']);
-  await ofNext.play('first GET a', 'first POST //pay/a …');
-  expect((await ofNext.play('first GET a', 'first GET b', 'first POST //pay/b')).marked).toEqual(
-    [],
-  );
+  await ofTime.play('first GET token', 'first POST at-1 …');
+  expect((await ofTime.play('first GET token', 'first POST at-2')).marked).toEqual(['first']);
+  await ofNext.play('first GET a', 'first POST a …');
+  expect((await ofNext.play('first GET a', 'first GET b', 'first POST b')).marked).toEqual([]);
 });
 
 test('[LEAVE4] a request whose intent cannot be saved is not sent', async () => {

@@ -31,6 +31,7 @@ import {
   isSafeRequest,
   tracedPartsOf,
   type UnsafeRequest,
+  withIdempotencyHeader,
 } from '../protocol/values/outbound.ts';
 import { answerInPlace } from './held-requests.ts';
 import { Intents } from './intents.ts';
@@ -38,7 +39,7 @@ import { PrecedingLookups } from './judge/preceding-lookups.ts';
 import { recordOfClaim, RepeatGuard, type Decision } from './judge/repeat-guard.ts';
 import { receiptOfAnswer } from './judge/earlier-request.ts';
 import { isAnswer } from './judge/receipts.ts';
-import { RequestAccount } from './judge/request-account.ts';
+import { openFindingOf, RequestAccount } from './judge/request-account.ts';
 import { StreamedBodies } from './streamed-bodies.ts';
 import { SentLists } from './sent-lists.ts';
 import { SentRequests } from './sent-requests.ts';
@@ -65,7 +66,7 @@ interface Entry {
   hasOutcome?: true;
   /** The request was not sent, or a fault cut its stream, so nothing is recorded or answered. */
   isDropped?: true;
-  /** The call of a keyed request has ended before the outcome came. */
+  /** The call of an unsafe request has ended before the outcome came. */
   isUnheard?: true;
   /** The outcome was recorded in full. */
   readonly isWhole?: boolean;
@@ -124,7 +125,7 @@ const boundaryOf = ({ headers }: FetchRequest): string | undefined =>
 const isWhole = (outcome: FetchOutcome | undefined): outcome is FetchOutcome =>
   outcome !== undefined && (outcome.type === 'error' || outcome.isStreamed === undefined);
 
-const isResponseBelow500 = (outcome: FetchOutcome): boolean =>
+const isResponseBelow500 = (outcome: FetchOutcome): outcome is FetchOutcome & { status: number } =>
   outcome.type === 'response' && outcome.status < 500;
 
 /** The inverse of `#keyOf`. */
@@ -156,7 +157,7 @@ export class RunRequests {
   #savedShield: Promise<boolean> | undefined;
   /** The loaded records, kept until they are passed to the repeat guard. */
   #saved: readonly ResponseRecord[] = [];
-  /** Created only for a run with keyed requests. */
+  /** Created only for a run with unsafe requests. */
   #judge: RepeatGuard | undefined;
   #lookups = new PrecedingLookups();
   /** The fetches that the repeat guard is holding back, keyed like `#unanswered`. */
@@ -220,9 +221,13 @@ export class RunRequests {
     }
     this.#hasSent ||= isUnsafe;
     if (isUnsafe) this.#sent.note(asked.node, fetch.items);
-    const entry =
-      known ??
-      this.#send(key, asked, fetch, decision?.type === 'send' ? decision.keyed : undefined);
+    const sending = decision?.type === 'send' ? decision : undefined;
+    const { idempotencyKey } = sending ?? {};
+    const sent =
+      idempotencyKey === undefined
+        ? fetch
+        : { ...fetch, fetch: withIdempotencyHeader(fetch.fetch, idempotencyKey) };
+    const entry = known ?? this.#send(key, asked, sent, sending?.keyed);
     const claiming =
       decision?.type === 'replay' ? this.#saveClaims(key, [decision.claim]) : undefined;
     this.#judge?.lookAgain();
@@ -236,7 +241,7 @@ export class RunRequests {
     const got = 'head' in first ? first.head : first;
     const isNewLookup = !isUnsafe && known === undefined && isResponseBelow500(got);
     const saving = isNewLookup
-      ? this.#saveClaims(key, this.#judge?.onLookup(fetch.fetch.url, attempt))
+      ? this.#saveClaims(key, this.#judge?.onLookup(fetch.fetch.url, attempt, got.status))
       : claiming;
     if (saving !== undefined && !(await saving)) return undefined;
     if (this.#isCutShort || entry.isDropped === true) return undefined;
@@ -245,7 +250,12 @@ export class RunRequests {
     const interrupted = this.#unreportedTo(asked);
     const receipt = this.#receiptOf(fetch.fetch, ordinal, got);
     const answer = { ordinal, outcome: got, ...named, ...(receipt && { receipts: [receipt] }) };
-    return { ...answer, isReplayed: known !== undefined, ...(interrupted && { interrupted }) };
+    return {
+      ...answer,
+      isReplayed: known !== undefined,
+      ...(interrupted && { interrupted }),
+      ...(idempotencyKey !== undefined && { idempotencyKey }),
+    };
   }
 
   #receiptOf(request: FetchRequest, ordinal: number, got: FetchOutcome): string | undefined {
@@ -265,15 +275,18 @@ export class RunRequests {
   }
 
   #keyedOf(
-    { judge: terms, node }: Asked,
+    { judge: terms, node, attempt }: Asked,
     { fetch: request, key }: Fetch,
   ): KeyedRequest | undefined {
     const judge = terms && this.#judgeBy(terms);
     if (judge === undefined || key === undefined) return undefined;
     const host = hostOfUrl(request.url);
+    // A harmless host is asked again by every retry, so the repeat guard need not know of it.
+    if (this.#isHarmless(host)) return undefined;
+    const origin = `${this.#options.invocation} ${judge.tagOf(attempt)}`;
     const lookup = this.#lookups.before(node, host);
     const digestOf = (one: FetchRequest): string => this.#bareDigestOf(one);
-    return judge.describe({ request, key, host, lookup, digestOf });
+    return judge.describe({ request, key, origin, host, lookup, digestOf });
   }
 
   /**
@@ -308,11 +321,12 @@ export class RunRequests {
   }
 
   #decide(
-    { attempt, node }: Asked,
+    { attempt, node, judge: terms }: Asked,
     keyed: KeyedRequest | undefined,
     known: Entry | undefined,
   ): Decision | undefined {
-    if (known === undefined) return keyed && this.#judge?.decide(keyed, attempt);
+    if (known === undefined)
+      return keyed && this.#judge?.decide(keyed, attempt, terms?.conflictKey);
     return this.#judge?.decideReplay(known.ordinal, keyed ?? { call: node }, attempt);
   }
 
@@ -362,7 +376,7 @@ export class RunRequests {
     return saving;
   }
 
-  /** Computes the findings at the end of a segment, and the keyed requests that a retry needs to know. */
+  /** Computes the findings at the end of a segment, and the requests that a retry needs to know. */
   async judgeEnd(
     { terms, isDryRun, ...end }: NonNullable<MessageOf<'outbound-end'>['judged']>,
     attempt: number,
@@ -373,6 +387,9 @@ export class RunRequests {
     const hasFailed = end.hasFailed || isDryRun;
     const account = new RequestAccount(judge.requests, { ...end, hasFailed }, this.#isHarmless);
     const findings = account.findings();
+    // No retry would make the replaced request again, so it needs a person now.
+    const replaced = judge.replacedIn(attempt);
+    if (replaced !== undefined) findings.mismatches.unshift(openFindingOf('replaced', replaced));
     if (!isDryRun)
       return { findings, ...(hasFailed && { keyedRequests: account.textAfter({ stopped }) }) };
     // A dry run makes only a part of the requests, and commits none.
@@ -498,31 +515,6 @@ export class RunRequests {
       if (isCutShort || isRead === true) abort?.();
       else void opened?.then(({ drain }) => drain());
     }
-  }
-
-  /**
-   * The unsafe requests that may have been repeated: those that earlier attempts sent, and whose response the
-   * last attempt did not receive.
-   */
-  async abandonedBy(attempt: number): Promise<MessageOf<'scheduler.outbound-ended'>['abandoned']> {
-    await this.#loaded;
-    const isKeyed = (ordinal: number): boolean =>
-      this.#judge?.requests.sentAs(ordinal) !== undefined;
-    const abandoned = [...this.#entries].flatMap(([key, { unsafe, ordinal }]) =>
-      unsafe === undefined ||
-      this.#requesters.get(key)?.attempt === attempt ||
-      this.#intents.isObsolete(ordinal)
-        ? []
-        : [{ ...unsafe, ...(isKeyed(ordinal) && { isKeyed: true }) }],
-    );
-    const interrupted = this.#intents
-      .repeated()
-      .flatMap(({ ordinal, node, method, host, after }) =>
-        isKeyed(ordinal)
-          ? []
-          : { node, method, host, wasInterrupted: true, hasAskedFirst: after.length > 0 },
-      );
-    return [...interrupted, ...abandoned].filter(({ host }) => !this.#isHarmless(host));
   }
 
   /**

@@ -207,6 +207,8 @@ export interface FunctionCall {
   readonly decodedArguments?: DecodedValues | undefined;
   /** True if an HTTP endpoint started the run, so a string argument may represent a number or a boolean. */
   readonly isOfEndpoint?: boolean | undefined;
+  /** The id of the call's run, if that is a dry run. It shares no instance with any other run. */
+  readonly dryRun?: string | undefined;
   /** The secret values that the function receives instead of their placeholders. */
   readonly secrets?: ReadableSecrets | undefined;
   /** Time until the invocation's deadline; caps the function's own timeout. */
@@ -249,6 +251,8 @@ export type NextCall = Pick<FunctionCall, 'id' | 'arguments' | 'leftMs'>;
 export interface Repeatable {
   /** The secret from which the call's UUIDs and random numbers are derived. `undefined` without a seed. */
   readonly randomKey: () => string | undefined;
+  /** The tag that the run's UUIDs have in common (protocol/values/drawn-uuids.ts). */
+  readonly uuidTag: () => string;
   /** Reports that the function may have drawn such a value. */
   readonly noteDrawn: () => void;
   /** The readings that the call gets first. After them the clock is the real one, unless `staysBehind`. */

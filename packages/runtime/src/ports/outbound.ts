@@ -19,8 +19,10 @@ export interface OutboundRequest {
    * URL's path is sent unchanged, the response stays compressed, and a body of any type may be streamed.
    */
   readonly isVerbatim?: true | undefined;
-  /** If set, a 301 response to an unsafe method is returned instead of being followed. */
-  readonly stopAt301?: true | undefined;
+  /** If set, a 302 response to an unsafe method is returned instead of being followed. */
+  readonly stopAt302?: true | undefined;
+  /** If set, a 2xx response whose body is a refusal, such as `{"ok": false}`, counts as rejected. */
+  readonly judgeBody?: true | undefined;
 }
 
 /**
@@ -32,8 +34,6 @@ export interface OutboundResponse {
   readonly statusText: string;
   readonly url: string;
   readonly isRedirected: boolean;
-  /** The status, 301 or 302, of the redirect that turned a POST into a GET without its body. */
-  readonly becameGetAt?: number | undefined;
   /** Absent if a mock has answered. */
   readonly delivery?: Delivery | undefined;
   readonly headers: HeaderList;

@@ -382,12 +382,14 @@ const executorFetched = z.object({
   /** The outcome is replayed from an earlier attempt, which sent the request. */
   isReplayed: z.boolean(),
   /**
-   * Receipts for the call's session, if the outcome answers a keyed request or a lookup of such a request.
+   * Receipts for the call's session, if the outcome answers an unsafe request or a lookup of such a request.
    */
   receipts: z.array(z.string()).optional(),
   /** For the trace: this call's requests in earlier attempts whose outcome is unknown. */
   interrupted: z.array(interruptedRequest).optional(),
   notSent: notSent.optional(),
+  /** For the trace: the idempotency key that the request had, if it is not the one that its call gave it. */
+  idempotencyKey: z.string().optional(),
   /** Only in a run with a `hold`: identifies the unsafe request, for use as `send` in a later dry run. */
   sendAs: z.string().optional(),
   /**

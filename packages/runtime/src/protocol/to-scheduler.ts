@@ -10,7 +10,7 @@ import { failure } from './values/failure.ts';
 import { givenOutcomes } from './values/given.ts';
 import { lockWaiters } from './values/lock-waiters.ts';
 import { nodeTimes } from './values/node-times.ts';
-import { outboundAsk, streamMode, readableSecrets, unsafeRequest } from './values/outbound.ts';
+import { outboundAsk, streamMode, readableSecrets } from './values/outbound.ts';
 import { pathTime } from './values/path-time.ts';
 import { registryChange } from './values/registry-change.ts';
 import { earlierAttempts, restartReason } from './values/restart-reason.ts';
@@ -152,16 +152,6 @@ const schedulerOutbound = z.object({
 const schedulerOutboundEnded = z.object({
   type: z.literal('scheduler.outbound-ended'),
   invocation: z.string(),
-  /**
-   * The unsafe requests that only earlier attempts made. A keyed request is listed only to explain a finding.
-   */
-  abandoned: z.array(
-    unsafeRequest.extend({
-      wasInterrupted: z.boolean().optional(),
-      hasAskedFirst: z.boolean().optional(),
-      isKeyed: z.boolean().optional(),
-    }),
-  ),
   sent: sentKeys.optional(),
   requests: segmentRequests.optional(),
   /** These two fields are set if `outbound-end` had `judged`. `keyedRequests` is kept for a retry. */

@@ -1,17 +1,19 @@
 /**
- * Plays a script of keyed requests against the repeat guard, and returns the script with the actual result
+ * Plays a script of unsafe requests against the repeat guard, and returns the script with the actual result
  * after each `->`. A test passes if the script comes back unchanged.
  *
  *     key=k0 body=ann -> sent, 201   A request. `k0`, `k1`… stand for values of `cloud.invocation.key`. After
  *                                    the comma comes its outcome: a status, `303 404` for a redirect, `lost`,
  *                                    `forbidden`, or `…` while it is in flight
+ *     body=ann -> sent, 201          A request without a key
  *     by=pay~1                       The request's call, by default `pay`
  *     retried=pay                    The call is inside the node `pay`, which has a `retry`
  *     shown                          The key is in the body too
  *     dropped                        The call's writes are dropped
- *     after=/ann, keys=own, to=llm   The preceding lookup, `idempotencyKeys`, and the host. `llm` is harmless
+ *     key=x, key=new                 `w` to `z` and `new` stand for random keys. Others are the author's own
+ *     after=/ann, to=llm             The preceding lookup, and the host. `llm` is harmless
  *     replays=1                      The call finds the recorded outcome of the script's first request
- *     GET /ann                       A lookup
+ *     GET /ann, GET /ann 404         A lookup, by default answered with 200
  *     try pay~1                      A node's `retry` begins this call
  *     restart, retry, retry blind    A new attempt, a retry, or a retry without the failed run's requests
  *     checkpoint in=pay passed=a     A checkpoint inside the call `pay`, after the call `a` has ended
@@ -19,7 +21,7 @@
  *                                    any findings, as it also may after a checkpoint
  *     end without-receipts           The stored answer has no receipts
  */
-import { deliveryOfStatus, keyOrigins, type MismatchRule } from '@stormglass/core';
+import { deliveryOfStatus, type MismatchRule } from '@stormglass/core';
 import { type Decision, RepeatGuard } from '../gateway/judge/repeat-guard.ts';
 import { receiptOfAnswer } from '../gateway/judge/earlier-request.ts';
 import { isAnswer } from '../gateway/judge/receipts.ts';
@@ -70,6 +72,7 @@ class ScriptedRun {
   #guard: RepeatGuard;
   #receipts: string[] = [];
   #attempt = 1;
+  #segment = 0;
   #ordinal = 0;
 
   constructor(onMismatch: MismatchRule) {
@@ -83,7 +86,7 @@ class ScriptedRun {
     if (['try', 'restart'].includes(verb)) this.#receipts = [];
     switch (verb) {
       case 'GET':
-        this.#guard.onLookup(name, this.#attempt);
+        this.#guard.onLookup(name, this.#attempt, Number(words[2]) || 200);
         return this.#take(words, this.#guard.receiptOfLookup(name, (this.#ordinal += 1)));
       case 'try':
         return void this.#guard.onNextTry(name, this.#attempt);
@@ -123,6 +126,7 @@ class ScriptedRun {
     this.#guard = new RepeatGuard({ onMismatch: this.#onMismatch, earlier }, [], NO_TIMERS);
     this.#receipts = [];
     this.#attempt = 1;
+    this.#segment += 1;
   }
 
   #take(words: readonly string[], receipt: string | undefined): undefined {
@@ -146,10 +150,11 @@ class ScriptedRun {
       },
       key: {
         ...{ text, hasCallKey: /^k\d/u.test(text), inContent },
-        idempotencyKeys: keyOrigins.find((origin) => origin === field('keys')),
+        idempotencyKeys: /^[w-z]$|^new$/u.test(text) ? 'drawn' : undefined,
         call: field('by') ?? 'pay',
         retriedIn: field('retried'),
       },
+      origin: `${this.#segment} ${this.#attempt}`,
       host: field('to') ?? 'pay.example',
       lookup: field('after'),
       digestOf: (one) => one.body ?? '',
@@ -161,24 +166,28 @@ class ScriptedRun {
         : guard.decideReplay(replayed.lastOrdinal, request, this.#attempt);
     if (decision.type === 'replay' && replayed) this.#take(words, receiptOfAnswer(replayed));
     if (decision.type === 'reuse') this.#take(words, receiptOfAnswer(decision.earlier));
-    if (decision.type !== 'send' || decision.keyed === undefined) return this.#textOf(decision);
+    if (decision.type !== 'send' || decision.keyed === undefined)
+      return this.#textOf(decision, text);
     const { attempt, request: sent } = decision.keyed;
     this.#ordinal += 1;
     const { entry } = guard.requests.noteSending(this.#ordinal, attempt, sent);
     if (answer !== '…') {
-      const outcome = outcomeOf(answer, text);
+      const outcome = outcomeOf(answer, sent.idempotencyKey || `#${this.#ordinal}`);
       guard.requests.noteOutcome(this.#ordinal, outcome);
       if (isAnswer(outcome)) this.#take(words, receiptOfAnswer(entry));
     }
-    return `sent${sent.mismatch ? ` as ${sent.mismatch.kind}` : ''}, ${answer}`;
+    const under = decision.idempotencyKey === undefined ? '' : ` under ${decision.idempotencyKey}`;
+    return `sent${under}${sent.mismatch ? ` as ${sent.mismatch.kind}` : ''}, ${answer}`;
   }
 
-  #textOf(decision: Decision): string {
+  #textOf(decision: Decision, key: string): string {
     if (decision.type === 'reuse' && decision.response.type === 'response')
-      return `gets the response of ${decision.response.body}`;
+      return decision.response.body === key
+        ? 'gets its response'
+        : `gets the response of ${decision.response.body}`;
     if (decision.type !== 'stop') return decision.type;
     const { kind, earlier } = this.#guard.stoppedIn(this.#attempt) ?? {};
-    return `stop: ${kind}${earlier ? ` of ${earlier.idempotencyKey}` : ''}`;
+    return `stop: ${kind}${earlier?.idempotencyKey ? ` of ${earlier.idempotencyKey}` : ''}`;
   }
 }
 

@@ -123,7 +123,7 @@ test('[FIT3] an entry is no fault where a request is dropped, or its keys are no
   const [ONLY_IN_KEY, FAILS] = [{ keys: 'id only in key' }, { failsAt: 1 }];
   for (const [wrong, right] of [
     [kindsOf({}), kindsOf({ isRolledBack: true })],
-    [kindsOf(ONLY_IN_KEY, { idempotencyKeys: 'own' }), kindsOf(ONLY_IN_KEY)],
+    [kindsOf(ONLY_IN_KEY), kindsOf({ keys: 'drawn' })],
     [kindsOf({}, handled('edge')), kindsOf(FAILS, handled('edge'))],
     [kindsOf(FAILS, handled('round')), kindsOf({ ...FAILS, keys: 'call' }, handled('round'))],
     [kindsOf({}, caught), kindsOf(FAILS, caught)],

@@ -50,9 +50,9 @@ const hostOf = (item: string): string => item.split('/')[2] ?? '';
 /** The rules of payments judge the marks for requests without a key. */
 const KEYLESS_HOST = hostOf(SHOP_URLS.tokens);
 
-/** A 503 says nothing about an earlier request with its key. */
+/** A server error does not say whether the service has acted. */
 const hasAnswer = ({ receipt, status = 503 }: CommittedRequest): boolean =>
-  receipt !== undefined || status !== 503;
+  receipt !== undefined || status < 500;
 
 function* ledger(family: Family): Iterable<Wrong> {
   const { entries, arrived, committed } = family;
@@ -138,16 +138,12 @@ function hasCause(family: Family, host: string): boolean {
     arrived.some(
       (other) => other.idempotencyKey === charge.idempotencyKey && other.item !== charge.item,
     );
-  // Without a setting, equal bodies under two keys may be one thing.
-  const isAlike = (a: ChargeEntry, b: ChargeEntry): boolean =>
-    a.item === b.item ||
-    (family.step.idempotencyKeys !== 'own' && family.step.runs[0]?.keys === 'id only in key');
   const isRepeatedInDoubt = (charge: ChargeEntry): boolean =>
     charge.status !== 200 &&
     (charge.status !== 503 ||
       done.some((other) => other.idempotencyKey === charge.idempotencyKey)) &&
     arrived.some(
-      (other) => isAlike(charge, other) && other.idempotencyKey !== charge.idempotencyKey,
+      (other) => other.item === charge.item && other.idempotencyKey !== charge.idempotencyKey,
     );
   const hasOtherResponse = ({ key, item, receipt }: CommittedRequest): boolean =>
     receipt !== undefined &&
@@ -182,9 +178,8 @@ function isOrdinary({ step, wasInterrupted, arrived, isLate }: Family): boolean 
   const lists = new Set(runs.flatMap(({ customers }) => customers.map(String)));
   const [keys, ...otherKeys] = new Set(runs.map((run) => run.keys));
   if (lists.size > 1 || otherKeys.length > 0) return false;
-  // Only its author can say that equal requests under other keys are other things, or the same.
-  if ((keys === 'id only in key' || keys === 'drawn') && idempotencyKeys === undefined)
-    return false;
+  // The shop draws these keys without the run's seed, so only their author can say that they are random.
+  if (keys === 'drawn' && idempotencyKeys === undefined) return false;
   if (runs.some(({ isRolledBack }) => isRolledBack)) return false;
   // What a handled failure drops comes again only in a further round, and only under a key of one's own.
   const hasOwnKeys = keys === 'id' || keys === 'id only in key';

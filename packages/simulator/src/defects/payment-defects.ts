@@ -79,7 +79,7 @@ export const paymentDefects: readonly Defect[] = [
           transport.send(
             to,
             message.type === 'scheduler.outbound-ended'
-              ? { ...message, abandoned: [], findings: undefined }
+              ? { ...message, findings: undefined }
               : message,
           ),
       },

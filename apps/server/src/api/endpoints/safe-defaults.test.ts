@@ -72,6 +72,20 @@ test.each([
   },
 );
 
+test('a refusal loses nothing that was flushed after a commit', async () => {
+  await using shop = await start();
+  await shop.define(
+    'count',
+    `async (cloud) => {
+      await cloud.put('a', 1); await cloud.commit(); await cloud.put('b', 1); await cloud.flush();
+      return { statusCode: 401 } }`,
+  );
+  const base = await shop.trigger('count', {}, { function: 'count', consistency: 'lww' });
+  expect([(await call(`${base}/count`)).status, (await shop.get('keys/b')).value]).toEqual([
+    401, 1,
+  ]);
+});
+
 test('a queued run that refuses after a write fails too, and its retry follows the corrected trigger', async () => {
   await using shop = await start();
   await shop.define('take', TAKE);

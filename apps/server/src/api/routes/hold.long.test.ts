@@ -2,6 +2,7 @@
 import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
 import { startTestMachines } from '../../testkit/test-machines.ts';
+import { startShop } from '../../testkit/test-shop.ts';
 
 const ASYNC = { prefer: 'respond-async' };
 const ORDER = { id: 'o1', total: 30 };
@@ -135,8 +136,21 @@ test('[FETCH11] a dry run that holds answers from a mock or a recording, or stop
   expect(await send('GET', `invocations/${paid.invocation}/responses/2`)).not.toHaveProperty(
     'digest',
   );
-  await send('POST', 'functions/charge/invocations?dryRun=true', { arguments: { order: ORDER } });
-  expect(posts()).toBe(2);
+  expect(
+    await send('POST', 'functions/charge/invocations?dryRun=true', { arguments: { order: ORDER } }),
+  ).toMatchObject({ type: 'request-held' });
+  expect(posts()).toBe(1);
+});
+
+test('a dry run shares no module variable with any other run', async () => {
+  const shop = await startShop();
+  await shop.put('functions/count', { source: 'let calls = 0; export default () => (calls += 1)' });
+  const counts = [];
+  for (const query of ['', '?dryRun=true', '?dryRun=true', '?dryRun=true', ''])
+    counts.push((await shop.send('POST', `functions/count/invocations${query}`, {})).result);
+  expect(counts.slice(0, 4)).toEqual([1, 1, 1, 1]);
+  // The last call may be on another worker than the first.
+  expect(counts[4]).toBeLessThanOrEqual(2);
 });
 
 test('[FETCH12] a request that a dry run is told to send has the keys of its run, which counts it', async () => {
@@ -166,7 +180,7 @@ test('[FETCH12] a request that a dry run is told to send has the keys of its run
   ).toMatchObject({
     status: 'succeeded',
   });
-  expect(posts()).toBe(3);
+  expect(posts()).toBe(2);
 
   // The handler of a run that is given up must know what there is to undo.
   bank.isDown = true;
@@ -191,5 +205,5 @@ test('[FETCH12] a request that a dry run is told to send has the keys of its run
     hold: { send: 'next:twice' },
   });
   expect(tried.detail).toContain(`POST ${service.url}/2`);
-  expect(posts()).toBe(6);
+  expect(posts()).toBe(5);
 });

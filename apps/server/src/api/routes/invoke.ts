@@ -51,8 +51,7 @@ const query = z.object({
     .enum(['true', 'false', 'hold'])
     .optional()
     .describe(
-      'Nothing is committed or flushed. With `true`, `fetch` still sends requests. With ' +
-        '`hold`, only safe requests are sent.',
+      'Nothing is committed or flushed, and only safe requests are sent. `hold` means `true`.',
     ),
 });
 
@@ -112,7 +111,7 @@ function invoke(
 ): HttpAnswer | Promise<HttpAnswer> {
   const name = input.param('name');
   // An idempotency key must not answer a real request with the result of a dry run.
-  const path = `/api/v1/${kind}s/${name}${body.dryRun === undefined ? '' : `?dryRun=${body.dryRun}`}`;
+  const path = `/api/v1/${kind}s/${name}${body.isDryRun === true ? '?dryRun=hold' : ''}`;
   const identity = requestIdentityOf(input, path);
   if (!identity.ok) return refuseFailure(identity.failure);
   const isAsync = hasPreference(input.header('prefer'), 'respond-async');
@@ -123,7 +122,7 @@ function invoke(
     traceparent: traceparentOf(input.header('traceparent')),
     onClose: input.onClose,
     onRun: input.onRun,
-    traces: body.dryRun === 'hold' ? pastTracesOf(context) : undefined,
+    traces: body.isDryRun === true ? pastTracesOf(context) : undefined,
   };
   return requestRun(context, { kind, name }, body, caller).then((requested) =>
     httpAnswerOf(requested, isAsync),
@@ -137,7 +136,7 @@ const pastTracesOf = (context: ServerContext): RunCaller['traces'] => ({
 
 const HOLD_ALONE: Failure = {
   type: 'invalid-request',
-  detail: '"hold" needs ?dryRun=hold. Without that, the run would send its requests.',
+  detail: '"hold" needs ?dryRun=true. Without that, the run would send its requests.',
 };
 
 /** The way of a request with a draft or `dryRun`, which the hot path is spared. */
@@ -149,11 +148,11 @@ async function invokeTrial(
 ): Promise<HttpAnswer> {
   const parsed = parseQuery(query, input.rawQuery);
   if (!parsed.ok) return refuse(parsed.problem);
-  const dryRun = parsed.query.dryRun === 'false' ? undefined : parsed.query.dryRun;
-  if (options.hold !== undefined && dryRun !== 'hold') return refuseFailure(HOLD_ALONE);
+  const isDryRun = (parsed.query.dryRun ?? 'false') !== 'false';
+  if (options.hold !== undefined && !isDryRun) return refuseFailure(HOLD_ALONE);
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
-  return invoke(context, input, kind, { raw: input.rawBody, options, drafted, dryRun });
+  return invoke(context, input, kind, { raw: input.rawBody, options, drafted, isDryRun });
 }
 
 /** With these fields a caller runs its own code, writes a key of its choice, or makes results up. */
@@ -269,7 +268,7 @@ const placeOf = (
   on: 'any',
   needsController: ({ name, query: search, headers: { prefer } }) =>
     hasPreference(prefer?.toString(), 'respond-async') ||
-    (search !== '' && new URLSearchParams(search).get('dryRun') === 'hold') ||
+    (search !== '' && (new URLSearchParams(search).get('dryRun') ?? 'false') !== 'false') ||
     !catalog.of(kind).follow(name) ||
     isForController(catalog, kind, name),
 });

@@ -184,15 +184,18 @@ describe('by default', () => {
     expect(world.received).toEqual(['a', 'b']);
   });
 
-  test('[JUDGE2] a moved request without a response stops, until a person lets it leave', async () => {
+  test('[JUDGE2] a request without a response is sent again with the key that was drawn for it', async () => {
     const { billWith, post, statuses, fail, retry, paid } = await start({});
     await billWith(post(DRAWN_KEY));
     statuses.push(200, 503);
-    const failed = await fail('ab');
-    expect([await retry(failed), paid()]).toMatchObject([STOPPED, 'ab']);
-    expect(await retry(failed, 'b', { onMismatch: 'send' })).toMatchObject(
-      markedFor('a different idempotency key'),
-    );
+    expect([await retry(await fail('ab')), paid()]).toMatchObject([GREEN, 'ab']);
+  });
+
+  test('[JUDGE2] a UUID that the run has not drawn is a key of its own', async () => {
+    const { billWith, post, fail, retry, received } = await start({});
+    await billWith(post("'0b5e1a52-7c1d-4e0f-9a3b-52c8d7e6f10' + customer", "{ customer: 'x' }"));
+    await retry(await fail('a'), 'b');
+    expect(received).toEqual(['x', 'x']);
   });
 
   test('[JUDGE2] a key in the body does not change hands either', async () => {
@@ -244,12 +247,12 @@ describe('by default', () => {
   });
 
   test('the requests that a failed run keeps have no secret, and a response with one is not lent', async () => {
-    const { put, send, billWith, post, fail, retry, received } = await start({});
+    const { put, send, billWith, post, fail, retry, paid } = await start({});
     const value = 'made-up-token-0123456789';
     await put('secrets/TOKEN', { value, hosts: [], readable: true });
     await billWith(post(DRAWN_KEY, "{ customer: cloud.secret('TOKEN') }"));
     const failed = await fail('a');
-    expect([await retry(failed), received]).toMatchObject([STOPPED, [value]]);
+    expect([await retry(failed), paid()]).toMatchObject([{ status: 'succeeded' }, value]);
     const trace = JSON.stringify(await send('GET', `invocations/${failed}/trace`));
     expect([trace.includes('keyedRequests'), trace.includes(value)]).toEqual([true, false]);
   });
@@ -317,7 +320,9 @@ describe.each([{ onMismatch: 'send' }, {}])('with %j', (settings) => {
 
   test('[JUDGE5] a request that the retry no longer makes marks it', async () => {
     const { fail, retry } = await start(settings);
-    expect(await retry(await fail('ab'), 'a')).toMatchObject(markedFor('without repeating it'));
+    expect(await retry(await fail('ab'), 'a')).toMatchObject(
+      markedFor('continued without that request'),
+    );
   });
 
   test('[JUDGE5] a round that repeats a request after a 500 under another key marks the run', async () => {
@@ -327,7 +332,7 @@ describe.each([{ onMismatch: 'send' }, {}])('with %j', (settings) => {
       nodes: [{ id: 'bill', function: 'bill', arguments: { customer: 'a' }, repeat }],
     });
     statuses.push(500);
-    expect((await run()).marks[0]).toContain('after no response or a server error');
+    expect((await run()).marks[0]).toContain('although the first may have taken effect');
     await billWith(post(OWN_KEY));
     statuses.push(500);
     expect(await run()).toMatchObject(GREEN);

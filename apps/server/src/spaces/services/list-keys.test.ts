@@ -202,6 +202,7 @@ test('a retry warns once of items that may send a part of their key', async () =
   expect([status, await warningsOf(failed)]).toEqual(['succeeded', []]);
   expect(await warningsOf(invocation)).toMatchObject([
     { text: expect.stringContaining('Give the node an eachKey.') },
+    { repeatedRequest: {} },
   ]);
 });
 
@@ -277,7 +278,7 @@ test('a node that has sent keeps its keys over renames, also into a sub-DAG, and
   expect((await retry(failed)).code).toBe(409);
   const rerun = { invocation: failed, renamed: { charge: 'sub/take' } };
   await run({ rerun, arguments: { pay: { customer: BEN } } });
-  expect([sent().length, paid()]).toEqual([4, ['ann', 'ben']]);
+  expect([sent().length, paid()]).toEqual([2, ['ann', 'ben']]);
 });
 
 test.each([
@@ -308,7 +309,7 @@ test.each([
     await send('DELETE', 'holds/all');
     await put('dags/d', direct(id));
     expect(await retry(invocation, undefined, renamed)).toMatchObject({ status: 'succeeded' });
-    expect([sent().length, paid()]).toEqual([2, ['ann']]);
+    expect([sent().length, paid()]).toEqual([1, ['ann']]);
   },
 );
 
@@ -368,7 +369,7 @@ test('a retry on hold pays once, if its function is renamed', async () => {
   expect(await send('PATCH', 'functions/once', { name: 'twice' })).not.toHaveProperty('detail');
   await send('DELETE', 'holds/all');
   expect(await endOf(retry)).toBe('succeeded');
-  expect([sent().length, paid()]).toEqual([2, ['ann']]);
+  expect([sent().length, paid()]).toEqual([1, ['ann']]);
 });
 
 test('a retry may say again that a node is gone', async () => {

@@ -45,7 +45,7 @@ const PROGRAMS: Record<string, Program> = {
   'refuses after a request and a committed write': {
     code: `await post(200); ${WRITE}; await cloud.commit(); ${REFUSE}`,
   },
-  'commits the answer 500': { code: `await post(500).catch(() => {}); ${WRITE}` },
+  'commits the answer 500': { code: `await post(500).catch(() => {}); ${WRITE}`, ...UNACCOUNTED },
   'handles a 502 by an error edge': { code: 'await post(502)', next: 'error edge', ...UNACCOUNTED },
   'handles a 503 by an error edge': { code: 'await post(503)', next: 'error edge' },
   'handles a 502, and then waits': {

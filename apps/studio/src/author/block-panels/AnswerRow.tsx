@@ -1,6 +1,5 @@
 /** Gives the example a service's answer: a pasted one, or that of the request itself. */
-import { getTrace, invokeFunction } from '@stormglass/client';
-import { becameGetText } from '@stormglass/core';
+import { invokeFunction } from '@stormglass/client';
 import { useState } from 'react';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { type Chip, isFieldChip, type Reading } from '../../base/document/form-values.ts';
@@ -12,8 +11,6 @@ import {
   ITEM_PORT,
   mapFormChips,
 } from '../../base/document/forms.ts';
-import { useNodeRun } from '../../base/document/use-node-run.ts';
-import { type RecordedFetch, useRecordedResponse } from '../../base/run/requests/Wire.tsx';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
@@ -45,7 +42,6 @@ async function send(
   card: string,
   form: Request,
   valueOf: (chip: Chip) => unknown,
-  onSent: (request: RecordedFetch | undefined) => void,
 ): Promise<string | undefined> {
   const item: Record<string, unknown> = {};
   // The example needs only the first page.
@@ -63,10 +59,6 @@ async function send(
   });
   if (!response.ok) return response.problem.detail;
   setAnswer(card, response.value.result ?? null);
-  const trace = await getTrace(backend, response.value.invocation);
-  onSent(
-    trace.ok ? trace.value.events.find((event) => event.kind === 'fetch.finished') : undefined,
-  );
   return undefined;
 }
 
@@ -82,12 +74,10 @@ function whyNot(form: Request, sent: SentRequest | undefined): string | undefine
 function PasteAnswer({
   card,
   known,
-  onKept,
   onClose,
 }: {
   readonly card: string;
   readonly known: unknown;
-  readonly onKept: () => void;
   readonly onClose: () => void;
 }) {
   const [text, setText] = useState(JSON.stringify(known, undefined, 2) ?? '');
@@ -97,7 +87,6 @@ function PasteAnswer({
     if (typed.kind === 'text' && /^\s*[[{]/u.test(text))
       return 'This looks like JSON, but it is not valid. Look for a missing quote, comma or bracket.';
     setAnswer(card, typed.kind === 'empty' ? undefined : 'value' in typed ? typed.value : text);
-    onKept();
     return undefined;
   }
   return (
@@ -116,18 +105,6 @@ function PasteAnswer({
   );
 }
 
-/** Without this note, the answer of the GET would pass for that of the POST. */
-function RedirectNote({ request }: { readonly request: RecordedFetch }) {
-  const response = useRecordedResponse(request);
-  const { becameGetAt, redirectedTo = '' } = (typeof response === 'object' && response) || {};
-  if (becameGetAt === undefined) return null;
-  return (
-    <p role="alert" className={styles['lacking']}>
-      {becameGetText(becameGetAt, redirectedTo)}
-    </p>
-  );
-}
-
 interface AnswerRowProps {
   readonly card: string;
   readonly form: Request;
@@ -142,11 +119,9 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
     readonly form: Request;
     readonly text: string | undefined;
   }>();
-  const [tried, setTried] = useState<RecordedFetch>();
-  const ofLastRun = useNodeRun(card)?.requests.at(-1);
   const sent = preview?.operations.find((operation) => operation.kind === 'request');
   const isSafe = /^(?:GET|HEAD)$/u.test(form.method);
-  const perform = () => whileBusy(send(backend, card, form, (chip) => about(chip).value, setTried));
+  const perform = () => whileBusy(send(backend, card, form, (chip) => about(chip).value));
   function press() {
     const text = whyNot(form, sent);
     setRefusal({ form, text });
@@ -155,8 +130,6 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
     else setDialog('send');
   }
   const origin = preview?.origin;
-  const answered =
-    origin === 'run' ? ofLastRun : origin === 'pasted' || origin === 'tried' ? tried : undefined;
   const reason = refusal?.form === form ? refusal.text : undefined;
   return (
     <div className={styles['answer']}>
@@ -179,12 +152,10 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
       </span>
       <Button onPress={() => setDialog('paste')}>Paste an answer</Button>
       <Button onPress={press}>{isSafe ? 'Send it' : 'Send it…'}</Button>
-      {answered !== undefined && <RedirectNote request={answered} />}
       {dialog === 'paste' && (
         <PasteAnswer
           card={card}
           known={form.pages === undefined ? origin && preview?.result : preview?.firstPage}
-          onKept={() => setTried(undefined)}
           onClose={() => setDialog(undefined)}
         />
       )}

@@ -185,9 +185,8 @@ const STREAMED_BODIES = [
 ] as const;
 
 const KEY_ORIGINS = [
-  { id: 'unstated', label: 'Not stated' },
-  { id: 'own', label: 'My own: two keys are two requests' },
-  { id: 'drawn', label: 'Drawn by a package for each request' },
+  { id: 'own', label: 'My own, or UUIDs' },
+  { id: 'drawn', label: 'Made by a package from random bytes' },
 ] as const;
 
 function languageOfFile(path: string): Language {

@@ -35,7 +35,7 @@ export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly runName: string;
   readonly needs: string;
   readonly streamFetch: boolean;
-  readonly idempotencyKeys: NonNullable<Settings['idempotencyKeys']> | 'unstated';
+  readonly idempotencyKeys: NonNullable<Settings['idempotencyKeys']>;
   readonly export: string;
   readonly callForm: NonNullable<Settings['form']> | typeof FOUND_FORM;
 }
@@ -49,7 +49,7 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   runName: saved.runName ?? '',
   needs: saved.needs?.join(', ') ?? '',
   streamFetch: saved.streamFetch === true,
-  idempotencyKeys: saved.idempotencyKeys ?? 'unstated',
+  idempotencyKeys: saved.idempotencyKeys ?? 'own',
   export: saved.export ?? '',
   callForm: saved.form ?? FOUND_FORM,
 });
@@ -85,7 +85,7 @@ export function settingsOf(
     runName: form.runName.trim() || undefined,
     needs,
     streamFetch: form.streamFetch || undefined,
-    idempotencyKeys: form.idempotencyKeys === 'unstated' ? undefined : form.idempotencyKeys,
+    idempotencyKeys: form.idempotencyKeys === 'own' ? undefined : form.idempotencyKeys,
     export: form.export.trim() || undefined,
     form: form.callForm === FOUND_FORM ? undefined : form.callForm,
   };

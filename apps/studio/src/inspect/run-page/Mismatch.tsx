@@ -7,7 +7,9 @@ type Request = RequestMismatch['stopped'];
 const CAUSES: Readonly<Record<string, string>> = {
   'reused-key':
     'They have the same key, so the service would treat the second as a repeat of the first.',
-  moved: 'They differ only in their keys, so the service might act on both.',
+  moved: 'They have the same content, so the service might act on both.',
+  replaced:
+    'The run restarted, and made the second in place of the first, which the service has answered.',
   unknown:
     'The requests of the failed run were not kept, so this request cannot be compared with them.',
 };
@@ -15,7 +17,7 @@ const CAUSES: Readonly<Record<string, string>> = {
 const PARTS: readonly (readonly [string, (request: Request) => string | undefined])[] = [
   ['Call', ({ node }) => node],
   ['Request', ({ method, url }) => `${method} ${url}`],
-  ['Key', ({ idempotencyKey }) => idempotencyKey],
+  ['Key', ({ idempotencyKey }) => idempotencyKey || undefined],
   ['Body', ({ body }) => body],
 ];
 

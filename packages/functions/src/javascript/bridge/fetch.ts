@@ -14,19 +14,22 @@ import { noteAbortedRequest } from './hang-up.ts';
 import { currentSlot, hasReadKey, readNothing, sendRequest } from './host.ts';
 import { takeLine } from './lines.ts';
 
+/** The options of `fetch` that the standard does not have. */
+const FLAGS = ['stopAt302', 'judgeBody', 'once'];
+
 let lastId = 0;
 
 function textsOf(
   request: Request,
   content: Content | undefined,
-  stopAt301: boolean,
+  flags: readonly string[],
 ): readonly (string | undefined)[] {
   const isBytes = typeof content === 'object';
   const { method, url, redirect, headers } = request;
   return [
     method,
     url.split('#')[0],
-    stopAt301 && redirect === 'follow' ? 'stop-at-301' : redirect,
+    [redirect, ...flags].join(' '),
     ['', ...[...headers].flat()].join('\n'),
     isBytes ? toBase64(content) : content,
     isBytes ? 'base64' : 'text',
@@ -48,7 +51,7 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
   return new Promise((resolve, reject) => {
     const request = requestOf(...input);
     const { signal, method } = request;
-    const stopAt301 = input[1]?.['stopAt301'] === true;
+    const flags = FLAGS.filter((name) => input[1]?.[name] === true);
     if (signal.aborted) throw signal.reason;
     const slot = currentSlot();
     lastId += 1;
@@ -68,7 +71,7 @@ function fetch(...input: ConstructorParameters<typeof Request>): Promise<Respons
         : sendRequest(
             slot,
             'fetch',
-            [id, ...textsOf(request, content, stopAt301), hasReadKey[slot] && 'key'],
+            [id, ...textsOf(request, content, flags), hasReadKey[slot] && 'key'],
             (tag, texts) => {
               const [first, second] = [texts[0] ?? '', texts[1] ?? ''];
               const head = tag === 'response' ? (JSON.parse(first) as Received) : undefined;

@@ -59,11 +59,12 @@ function parseOperand(kind: unknown, content: readonly unknown[]): MergeOperand 
 function parseFetch([
   method,
   url,
-  redirect,
+  options,
   headers,
   body,
   encoding,
 ]: readonly unknown[]): FetchRequest {
+  const [redirect, ...flags] = asText(options).split(' ');
   const lines = asText(headers).split('\n').slice(1);
   return {
     method: asText(method),
@@ -72,7 +73,9 @@ function parseFetch([
     body: body === undefined ? undefined : asText(body),
     isBase64Encoded: encoding === 'base64',
     redirect: redirect === 'manual' || redirect === 'error' ? redirect : 'follow',
-    ...(redirect === 'stop-at-301' && { stopAt301: true }),
+    ...(flags.includes('stopAt302') && { stopAt302: true }),
+    ...(flags.includes('judgeBody') && { judgeBody: true }),
+    ...(flags.includes('once') && { once: true }),
   };
 }
 

@@ -2,7 +2,7 @@
  * Answers the bridge's questions about a call's repeatable times and random numbers.
  */
 import { createHmac } from 'node:crypto';
-import type { ClockReadings, Repeatable } from '@stormglass/runtime';
+import { type ClockReadings, type Repeatable, taggedDigits } from '@stormglass/runtime';
 
 /** The random digits that have this name in the call. They reveal nothing about any others. */
 export function drawnDigits(repeatable: Repeatable | undefined, name: string): string | undefined {
@@ -17,7 +17,10 @@ export function answerRepeatable(
 ): string | undefined {
   if (what === 'draw') {
     repeatable?.noteDrawn();
-    return drawnDigits(repeatable, text);
+    const hex = drawnDigits(repeatable, text);
+    return hex && repeatable && text.startsWith('uuid ')
+      ? taggedDigits(hex, repeatable.uuidTag())
+      : hex;
   }
   if (what === 'clock') return JSON.stringify(repeatable?.earlierClock());
   const readings: ClockReadings = JSON.parse(text);

@@ -5,7 +5,7 @@
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import type { ClockReadings, Repeatable } from '@stormglass/runtime';
+import { type ClockReadings, type Repeatable, taggedDigits } from '@stormglass/runtime';
 import { type CallClock, callClock, seededRandom, uuidOf } from '../bridge/repeatable.ts';
 
 export class RepeatedSources {
@@ -36,7 +36,7 @@ export class RepeatedSources {
   uuid(): string | undefined {
     this.#uuids += 1;
     const hex = this.#draw(`uuid ${this.#uuids}`);
-    return hex && uuidOf(hex);
+    return hex && uuidOf(taggedDigits(hex, this.#repeatable.uuidTag()));
   }
 
   #draw(name: string): string | undefined {

@@ -140,8 +140,10 @@ def _patch_uuid(module: Any) -> None:
         import hmac
 
         call.uses_key = True
-        digest = hmac.digest(call.key[32:].encode(), b"%d" % next(call.uuids), "sha256")
-        return module.UUID(bytes=digest[:16], version=4)
+        digest = hmac.digest(call.key[32:64].encode(), b"%d" % next(call.uuids), "sha256")
+        # The key ends with the run's tag (drawn-uuids.ts).
+        last = int(digest[:4].hex(), 16) ^ int(call.key[64:], 16)
+        return module.UUID(bytes=digest[:12] + last.to_bytes(4, "big"), version=4)
 
     uuid4.__module__, uuid4.__qualname__ = "uuid", "uuid4"
     module.uuid4 = uuid4

@@ -60,6 +60,7 @@ import {
 } from './neighbours.ts';
 import type { PutPipeline } from './put-pipeline.ts';
 import type { RequestBases } from './request-basis.ts';
+import type { TryResponses } from './try-responses.ts';
 import { WriteBudget } from './space-requests.ts';
 import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
@@ -276,8 +277,10 @@ export class LocalAttempt {
   nestedInProgress = 0;
   /** A call here has used `cloud.invoke`. */
   hasInvoked = false;
-  /** A call here has made a request with an idempotency key. */
-  hasKeyedRequests = false;
+  /** A call here has made an unsafe request. */
+  hasUnsafeRequests = false;
+  /** Created at the first response to a call inside a node with `retry`. */
+  tryResponses: TryResponses | undefined;
   /** Created at the first flush; see `FlushedWrites`. */
   flushed: Map<Key, Capsule> | undefined;
   /** Created at the first unsafe request or chunk from a call whose commit is validated. */

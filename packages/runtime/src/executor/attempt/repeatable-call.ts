@@ -4,6 +4,7 @@
  */
 import type { EarlierClock, Repeatable } from '../../ports/function-host.ts';
 import type { ClockReadings } from '../../protocol/values/clock-readings.ts';
+import { uuidTagOf } from '../../protocol/values/drawn-uuids.ts';
 import { withReadings } from './attempt-clocks.ts';
 import { otherKeyPathOf } from './call-keys.ts';
 import type { Call } from './local-attempt.ts';
@@ -22,6 +23,10 @@ export class RepeatableCall implements Repeatable {
     if (start.seed === undefined) return undefined;
     const tries = call.name.replaceAll(/\[\d+\]/gu, '[]');
     return `${start.seed} ${tries} ${otherKeyPathOf(start, call) ?? call.path}`;
+  }
+
+  uuidTag(): string {
+    return uuidTagOf(this.#call.local.start.seed ?? '');
   }
 
   noteDrawn(): void {

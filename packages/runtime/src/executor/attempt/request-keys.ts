@@ -3,11 +3,13 @@
  * run.
  */
 import { copyOfText, segmentOfId, toBase64Url } from '@stormglass/core';
+import { hasDrawnUuid } from '../../protocol/values/drawn-uuids.ts';
 import {
   type FetchRequest,
   idempotencyHeaderOf,
   type RequestKey,
 } from '../../protocol/values/outbound.ts';
+import { otherKeyPathOf } from './call-keys.ts';
 import type { Call, LocalAttempt } from './local-attempt.ts';
 
 /** A call's key consists of up to this many characters of its run's id, a hyphen, and a hash. */
@@ -63,12 +65,12 @@ function* keysInBase64(base64: string, prefix: string): Generator<Found, void> {
 
 const firstOf = (found: Iterable<Found>): Found[] => Iterator.from(found).take(KEYS_MAX).toArray();
 
-/** `key` is `undefined` if the request has none. */
 export function keyOfRequest(
-  { firstRun, session }: LocalAttempt['start'],
-  { name: call, retriedIn, definition: { idempotencyKeys } }: Call,
+  start: LocalAttempt['start'],
+  call: Call,
   request: FetchRequest,
-): { readonly key: RequestKey | undefined; readonly showsCallKey: boolean } {
+): { readonly key: RequestKey; readonly showsCallKey: boolean } {
+  const { firstRun, session, seed } = start;
   const { url, headers, body = '', isBase64Encoded } = request;
   const prefix = `${(firstRun ?? segmentOfId(session.invocation).run).slice(0, RUN_LENGTH_MAX)}-`;
   const inContent = [
@@ -78,11 +80,19 @@ export function keyOfRequest(
   const all = [...inContent, ...headers.flatMap(([, value]) => firstOf(keysInText(value, prefix)))];
   const header = idempotencyHeaderOf(request);
   const text = header || [...new Set(all.map(([key]) => key))].join(' ');
-  if (text === '') return { key: undefined, showsCallKey: false };
   const hasCallKey = firstOf(keysInText(text, prefix)).length > 0;
+  const isDrawn = seed !== undefined && hasDrawnUuid(text, seed);
   const spellings = [...new Set(inContent.map(([, spelling]) => spelling))];
   return {
-    key: { text, hasCallKey, inContent: spellings, idempotencyKeys, call, retriedIn },
+    key: {
+      text,
+      hasCallKey,
+      inContent: spellings,
+      idempotencyKeys: call.definition.idempotencyKeys ?? (isDrawn ? 'drawn' : undefined),
+      call: call.name,
+      retriedIn: call.retriedIn,
+      keyPath: otherKeyPathOf(start, call),
+    },
     showsCallKey: all.length > 0,
   };
 }

@@ -19,6 +19,7 @@ import { originOf } from './call-events.ts';
 import { type Abort, type CallEnd, failedCondition, STOPPED } from './call-end.ts';
 import type { CallTimer } from './call-timer.ts';
 import type { LocalAttempt } from './local-attempt.ts';
+import { failureOnRecorded } from './try-responses.ts';
 
 /** Makes one call. After a failure that can be caught, the session must not contain the call's writes. */
 type Once = (id: CallId, session: Session, then: (end: CallEnd) => void) => Abort;
@@ -72,8 +73,10 @@ export class Retries {
         }
         const continues = isRetried(policy, retry + 1, outcome.failure);
         if (!continues.ok) then({ outcome: failedCondition(id.path, continues.failure), session });
-        else if (continues.value) backOff(retry + 1, outcome.failure, session);
-        else then(end);
+        else if (!continues.value) then(end);
+        else if (local.tryResponses?.areAllReused(retriedCallId(id, retry).name) === true)
+          then({ ...end, outcome: { ...outcome, failure: failureOnRecorded(outcome.failure) } });
+        else backOff(retry + 1, outcome.failure, session);
       });
       if (!hasEnded) abort = abortCall;
     };
@@ -94,7 +97,7 @@ export class Retries {
         call(retry, session);
       };
       const cancelTimer = timers.after(delayMs, () => {
-        if (local.hasKeyedRequests) this.#tellNextTry(local, retriedCallId(id, retry), begin);
+        if (local.hasUnsafeRequests) this.#tellNextTry(local, retriedCallId(id, retry), begin);
         else begin();
       });
       const cancel = (): void => {

@@ -5,7 +5,6 @@
 import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import {
   copyOfText,
-  becameGetText,
   type Delivery,
   type Failure,
   isValidating,
@@ -27,13 +26,13 @@ import {
   type HmacRequest,
   isSafeRequest,
   type OutboundAsk,
-  previewOf,
   tracedPartsOf,
 } from '../../protocol/values/outbound.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import { RequestBases } from '../attempt/request-basis.ts';
 import { keyOfRequest } from '../attempt/request-keys.ts';
 import { noteItemsReported, sentItemsOf, warningOfHiddenKey } from '../attempt/call-keys.ts';
+import { TryResponses } from '../attempt/try-responses.ts';
 import { SignatureCache } from './signature-cache.ts';
 
 type Answer = MessageOf<
@@ -47,7 +46,15 @@ type Fetched = Omit<MessageOf<'executor.fetched'>, 'type' | 'request'>;
 type FetchEvent = Extract<RuntimeEvent, { kind: 'fetch.finished' }>;
 type Ending = Pick<
   FetchEvent,
-  'status' | 'error' | 'bytes' | 'replayed' | 'request' | 'notSent' | 'sendAs' | 'delivery'
+  | 'status'
+  | 'error'
+  | 'bytes'
+  | 'replayed'
+  | 'request'
+  | 'notSent'
+  | 'sendAs'
+  | 'delivery'
+  | 'idempotencyKey'
 >;
 
 interface Fetch {
@@ -394,6 +401,10 @@ export class OutboundCalls {
     this.#requests.send(SCHEDULER, this.#message(call, fetch.number, ask), (answer) => {
       if (answer.type !== 'executor.fetched') return;
       const { outcome, isReplayed, interrupted = [], receipts } = answer;
+      // A dry run's recorded responses have a number, and stand for requests that it would have sent.
+      const isReused = answer.notSent === 'recorded' && answer.ordinal === undefined;
+      if (call.retriedIn !== undefined)
+        (call.local.tryResponses ??= new TryResponses()).note(call.name, isReused);
       if (receipts !== undefined) (call.receipts ??= []).push(...receipts);
       if (items !== undefined && answer.ordinal !== undefined) noteItemsReported(call);
       for (const { ordinal, ...parts } of interrupted)
@@ -420,8 +431,8 @@ export class OutboundCalls {
     const { start } = call.local;
     call.hasSent = true;
     const { key, showsCallKey } = keyOfRequest(start, call, request);
-    call.local.hasKeyedRequests ||= key !== undefined;
-    const warning = hasReadKey && key === undefined ? warningOfHiddenKey(start, call) : undefined;
+    call.local.hasUnsafeRequests = true;
+    const warning = hasReadKey && key.text === '' ? warningOfHiddenKey(start, call) : undefined;
     if (warning !== undefined) call.traceBudget?.log('warn', warning);
     const items = sentItemsOf(start, call, { hasReadKey, showsCallKey });
     return { key, items, clocks: call.local.clocks.take() };
@@ -467,10 +478,8 @@ export class OutboundCalls {
   #trace(
     call: Call,
     fetch: Fetch,
-    { outcome, ordinal, isReplayed, notSent, sendAs }: Fetched,
+    { outcome, ordinal, isReplayed, notSent, sendAs, idempotencyKey }: Fetched,
   ): void {
-    if (outcome.type === 'response' && outcome.becameGetAt !== undefined)
-      call.traceBudget?.log('warn', becameGetText(outcome.becameGetAt, previewOf(outcome.url)));
     this.#emit(call, fetch, {
       ...(outcome.type === 'error'
         ? { error: outcome.code, bytes: 0 }
@@ -480,6 +489,7 @@ export class OutboundCalls {
       request: ordinal,
       ...(notSent && { notSent }),
       ...(sendAs !== undefined && { sendAs }),
+      ...(idempotencyKey !== undefined && { idempotencyKey }),
     });
   }
 

@@ -19,11 +19,13 @@ describe('[JUDGE1] [JUDGE2] each status of an earlier request, against each outc
   /** How the retry uses `key=k0 body=ann`, which the failed run sent. */
   const BEFORE = {
     open: () => [],
-    repeated: (answer: string) => [`key=k0 body=ann -> sent, ${answer}`],
+    repeated: (answer: string) => [
+      `key=k0 body=ann -> ${answer.startsWith('2') ? OWN : `sent, ${answer}`}`,
+    ],
     'response reused': () => ['key=k5 body=ann -> gets the response of k0'],
   };
   const NEXT = ['key=k0 body=ann', 'key=k1 body=ann', 'key=k0 body=ben', 'key=k1 body=ben'];
-  const [SENT, DOUBT] = ['sent, 200', 'sent as after-doubt, 200'];
+  const [SENT, OWN, DOUBT] = ['sent, 200', 'gets its response', 'sent as after-doubt, 200'];
   const [REUSE, MOVED, KEY] = [
     'gets the response of k0',
     'stop: moved of k0',
@@ -33,8 +35,8 @@ describe('[JUDGE1] [JUDGE2] each status of an earlier request, against each outc
   // oxfmt-ignore
   const TABLE = [
     // status           outcome     checkpoint  the same   other key  other body  both other
-    ['open',            'success',  false,      SENT,      REUSE,     KEY,        SENT],
-    ['open',            'success',  true,       SENT,      REUSE,     KEY,        SENT],
+    ['open',            'success',  false,      OWN,       REUSE,     KEY,        SENT],
+    ['open',            'success',  true,       OWN,       REUSE,     KEY,        SENT],
     ['open',            'redirect', false,      SENT,      MOVED,     KEY,        SENT],
     ['open',            'redirect', true,       SENT,      MOVED,     KEY,        SENT],
     ['open',            'rejected', false,      SENT,      SENT,      SENT,       SENT],
@@ -81,29 +83,29 @@ test.each(
     checkpoint
     key=ann body=ann -> gets the response of k0
     end -> no mark`,
-    'two own keys are two requests, if their function says so': `
-    key=t1 body=refund keys=own -> sent, 201
-    key=t2 body=refund keys=own -> sent, lost
+    'two own keys are two requests': `
+    key=t1 body=refund -> sent, 201
+    key=t2 body=refund -> sent, lost
     retry
-    key=t3 body=refund keys=own -> sent, 201
-    key=t2 body=refund keys=own -> sent, lost
-    key=t4 body=refund keys=own -> sent, 201`,
+    key=t3 body=refund -> sent, 201
+    key=t2 body=refund -> sent, lost
+    key=t4 body=refund -> sent, 201`,
     "but the response under a call's key serves the own key that replaces it": `
     key=k0 body=ann -> sent, 201
     retry
-    key=ann body=ann keys=own -> gets the response of k0`,
+    key=ann body=ann -> gets the response of k0`,
     'equal items with drawn keys each get the response of their own call': `
     key=x body=tea by=pay[0] -> sent, 201
     key=y body=tea by=pay[1] -> sent, 201
     retry
     key=z body=tea by=pay[1] -> gets the response of y
     key=w body=tea by=pay[0] -> gets the response of x`,
-    'of equal requests, one with a response is reused before one without stops the run': `
+    'of equal requests, one with a response is reused before one without is sent again': `
     key=x body=tea by=a -> sent, lost
     key=y body=tea by=b -> sent as after-doubt, 201
     retry
     key=z body=tea by=c -> gets the response of y
-    key=w body=tea by=d -> stop: moved of x`,
+    key=w body=tea by=d -> sent under x, 201`,
     'after a wrong reuse the last candidate is taken, and then none': `
     key=x body=tea by=a -> sent, 201
     key=y body=tea by=b -> sent, 201
@@ -113,8 +115,8 @@ test.each(
     key=x body=tea -> restart
     restart
     key=new body=tea -> gets the response of z
-    key=x body=tea -> sent, 201
-    key=y body=tea -> sent, 201
+    key=x body=tea -> gets its response
+    key=y body=tea -> gets its response
     key=z body=tea -> restart
     restart
     key=new body=tea -> sent, 201`,
@@ -127,7 +129,7 @@ test.each(
     retry
     key=ann body=7 -> sent as reused-key, 201
     retry
-    key=other body=7 -> stop: moved of ann`,
+    key=x body=7 -> stop: moved of ann`,
     'an own key may go with corrected content, and marks the run': `
     key=ann body=5 -> sent, 201
     retry
@@ -137,7 +139,7 @@ test.each(
     key=ann body=5 -> sent, 201
     retry
     key=ann body=7 -> sent as reused-key, 201
-    key=ann body=5 -> sent, 201
+    key=ann body=5 -> gets its response
     end -> no mark`,
     'a request that was taken for another is taken for it again': `
     key=ann body=5 -> sent, 201
@@ -148,14 +150,14 @@ test.each(
     'an own key whose content has come under another key depends on a position': `
     key=first body=ann -> sent, 201
     retry
-    key=second body=ann -> gets the response of first
+    key=x body=ann -> gets the response of first
     key=first body=ben -> stop: reused-key of first`,
     'a rejected request is a repeat of itself, though an equal one is open': `
     key=k0 body=tea -> sent, 402
     key=k1 body=tea -> sent, 201
     retry
     key=k0 body=tea -> sent as moved, 201
-    key=k1 body=tea -> sent, 201
+    key=k1 body=tea -> gets its response
     end -> no mark`,
     'but not under a key that has gone with another request since': `
     key=k0 body=tea -> sent, 402
@@ -169,7 +171,7 @@ test.each(
     key=k0 body=ann -> sent, 201
     retry
     key=k0 body=wrong -> sent as reused-key, 400
-    key=k0 body=ann -> sent, 201
+    key=k0 body=ann -> gets its response
     end -> no mark`,
     'one that only a later run has corrected may not': `
     key=k0 body=wrong -> sent, 400
@@ -182,16 +184,73 @@ test.each(
     key=k0 body=ann -> sent, 201
     key=k0 body=wrong -> sent, 201
     retry
-    key=k0 body=wrong -> sent, 201`,
+    key=k0 body=wrong -> gets its response`,
     "a node's next try reuses a response": `
     key=x body=ann retried=pay -> sent, 201
     try pay~1
     key=y body=ann by=pay~1 -> gets the response of x`,
-    'after an error it may draw a new key, which marks the run': `
+    'after an error, its new random key gives way to the first one': `
     key=x body=ann retried=pay -> sent, 500
     try pay~1
-    key=y body=ann by=pay~1 -> sent as after-doubt, 201
-    end -> after-doubt, open`,
+    key=y body=ann by=pay~1 -> sent under x, 500
+    key=y body=ann by=pay~1 -> sent under x, 201
+    end -> no mark`,
+    'a random key that a restart draws again does not go with other content': `
+    key=x body=ann -> sent, lost
+    restart
+    key=x body=ben -> stop: reused-key of x`,
+    'the nth equal request without a key gets the nth response, and further ones are sent': `
+    body=tea -> sent, 201
+    body=tea -> sent, 201
+    retry
+    body=tea -> gets the response of #1
+    body=tea -> gets the response of #2
+    body=tea -> sent, 201
+    end -> no mark`,
+    'so does one whose item has moved, or which has since been given a key': `
+    body=ann by=pay[0] -> sent, 201
+    body=ben by=pay[1] -> sent, 201
+    retry
+    body=cy by=pay[0] -> sent, 201
+    body=ann by=pay[1] -> gets the response of #1
+    key=ben body=ben by=pay[2] -> gets the response of #2
+    end -> no mark`,
+    'a further round is a new request, also behind a checkpoint': `
+    body=tea by=pay[0] -> sent, 201
+    body=tea by=pay[1] -> sent, 201
+    checkpoint
+    body=tea by=pay[2] -> sent, 201`,
+    'a request without a key that took effect is not sent again for lack of its response': `
+    body=tea -> sent, 303
+    retry
+    body=tea -> stop: moved`,
+    'after a 500 it is sent again, and marks the run': `
+    body=tea -> sent, 500
+    try pay~1
+    body=tea by=pay~1 -> sent as after-doubt, 201
+    end -> after-doubt`,
+    'but not after a 503, or once the service has said that it has no such thing': `
+    body=tea -> sent, 503
+    body=cake after=/cake -> sent, 500
+    retry
+    body=tea -> sent, 201
+    GET /cake 404
+    body=cake after=/cake -> sent, 201
+    end -> no mark`,
+    'a restarted call sends nothing in place of an answered request': `
+    body=at-1 -> sent, 201
+    key=inv-1 body=5 by=bill -> sent, 201
+    restart
+    body=at-2 -> stop: replaced
+    body=mail by=other -> sent, 201
+    restart
+    key=inv-2 body=5 by=bill -> stop: replaced of inv-1`,
+    'it continues once it has repeated that request': `
+    body=pay -> sent, 201
+    restart
+    body=pay replays=1 -> replay
+    body=mail -> sent, 201
+    end -> no mark`,
     "but it may not take another call's key": `
     key=k0 body=ann retried=pay -> sent, 500
     try pay~1
@@ -211,6 +270,7 @@ test.each(
     "if the failed run's requests are unknown, only own keys are sent": `
     retry blind
     key=ann body=ann -> sent, 201
+    body=cy -> stop: unknown
     key=k0 body=ben -> stop: unknown`,
   }),
 )('[JUDGE1] [JUDGE2] [JUDGE3] %s', (_, script) => expectPlay(script));

@@ -1,6 +1,6 @@
 /**
- * Compares a keyed request with the earlier ones of its run (docs/internals/runs.md#the-repeat-guard). It is
- * pure, and knows nothing of the DAG. `compare-request.test.ts` has a short script for each branch.
+ * Compares an unsafe request with the earlier ones of its run (docs/internals/runs.md#the-repeat-guard). It
+ * is pure, and knows nothing of the DAG. `compare-request.test.ts` has a short script for each branch.
  *
  * An example. A run bills a list of customers, each under `cloud.invocation.key`, which depends on the
  * position in the list. It bills Ann, and then fails. Before the retry, Ben is put in front of her.
@@ -14,12 +14,19 @@
  *     retry       POST /pay key=ben body=ben  matches nothing, and is sent
  *                 POST /pay key=ann body=ann  `moved`: the service would charge Ann again. The request is
  *                                             not sent, and its call gets the response of k0
+ *
+ * A request without a key, or with a random one, says nothing about which operation it is. So it counts as
+ * the repeat of an open request with the same content, if there is one.
  */
-import { pathOfCallName } from '@stormglass/core';
 import type { KeyedRequest, MismatchKind } from '../../protocol/values/keyed-requests.ts';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
-import type { EarlierRequest, RequestStatus } from './earlier-request.ts';
-import { isInDoubt } from './request-state.ts';
+import {
+  type EarlierRequest,
+  keyAtHost,
+  keyPathOfRequest,
+  type RequestStatus,
+} from './earlier-request.ts';
+import { denialOf, isInDoubt, isInFlight } from './request-state.ts';
 
 /** The earlier requests that have something in common with the new one, as one attempt sees them. */
 export interface Related {
@@ -27,7 +34,13 @@ export interface Related {
   readonly same: EarlierRequest | undefined;
   readonly withContent: readonly EarlierRequest[];
   readonly withKey: readonly EarlierRequest[];
+  /** The requests that the same call has made. */
+  readonly ofCall: readonly EarlierRequest[];
   readonly statusOf: (one: EarlierRequest) => RequestStatus;
+  /** Whether an earlier attempt of this segment has made the request, and this attempt has not. */
+  readonly isAbandoned: (one: EarlierRequest) => boolean;
+  /** Whether this attempt has repeated the request's lookup, and the service knew of no such thing. */
+  readonly wasNotFound: (one: EarlierRequest) => boolean;
   /** The `key` of the request that reused an earlier request's response. */
   readonly reusedByKey: (one: EarlierRequest) => string | undefined;
   /** Whether an earlier attempt has shown that the run will make this exact request again. */
@@ -36,6 +49,8 @@ export interface Related {
   readonly isOfEarlierTry: (one: EarlierRequest) => boolean;
   /** Some requests of the failed run were not kept. */
   readonly isIncomplete: boolean;
+  /** The run has `"onMismatch": "send"`. */
+  readonly sendsAll: boolean;
 }
 
 export interface Mismatch {
@@ -46,9 +61,15 @@ export interface Mismatch {
 export type Comparison =
   /**
    * The request may be sent. A `mismatch` marks the run, unless the attempt later makes the earlier request
-   * too.
+   * too. With `repeats` it counts as that earlier request, and takes its idempotency key if it has a key.
    */
-  | { readonly type: 'allowed'; readonly mismatch?: Mismatch | undefined }
+  | {
+      readonly type: 'allowed';
+      readonly mismatch?: Mismatch | undefined;
+      readonly repeats?: EarlierRequest;
+    }
+  /** The request has taken effect before, so its call gets that response. */
+  | { readonly type: 'answered'; readonly earlier: EarlierRequest; readonly response: FetchOutcome }
   /** The request must not be sent, unless the run has `"onMismatch": "send"`. */
   | {
       readonly type: 'conflict';
@@ -83,22 +104,39 @@ const reusableResponse = (
     : earlier.response;
 
 /**
- * Whether the request failed in an earlier try of its node. A package generates a new key for each try, so
- * the repeat must be sent, or a `retry` could never help.
+ * Whether the request failed, and its repeat must be sent although the service cannot recognize it. Otherwise
+ * a node's `retry` could never help, and neither could adding an idempotency key.
  */
 const hasFailedItsTry = (earlier: EarlierRequest, related: Related): boolean =>
   !earlier.hasCallKey &&
   earlier.state.effect.delivery !== 'acted' &&
-  related.isOfEarlierTry(earlier);
+  (earlier.isKeyless === true || related.isOfEarlierTry(earlier));
 
-/**
- * Two different keys chosen by the author identify two different operations, even if the requests are equal.
- */
+const isDrawn = ({ idempotencyKeys, hasCallKey }: KeyedRequest): boolean =>
+  idempotencyKeys === 'drawn' && !hasCallKey;
+
+export const hasOwnKey = (request: KeyedRequest): boolean =>
+  !request.hasCallKey && request.isKeyless !== true && !isDrawn(request);
+
+/** Whether the request may be sent with the earlier idempotency key in place of its random one. */
+const mayTakeKeyOf = (request: KeyedRequest, earlier: EarlierRequest, related: Related): boolean =>
+  !related.sendsAll &&
+  isDrawn(request) &&
+  (request.exactDigest ?? earlier.exactDigest) === undefined &&
+  earlier.mismatch?.kind !== 'reused-key' &&
+  // The record may have the key truncated or masked.
+  keyAtHost(earlier.host, earlier.idempotencyKey) === earlier.key;
+
+/** A key that the author has chosen identifies another operation than any other such key does. */
 const mayBeSameThing = (
   request: KeyedRequest,
   earlier: EarlierRequest,
-  related: Related,
-): boolean => earlier !== related.same && (request.idempotencyKeys !== 'own' || earlier.hasCallKey);
+  { same }: Related,
+): boolean =>
+  earlier !== same && (!hasOwnKey(request) || earlier.hasCallKey || earlier.isKeyless === true);
+
+const isOfSameCall = (request: KeyedRequest, earlier: EarlierRequest): boolean =>
+  keyPathOfRequest(request) === keyPathOfRequest(earlier);
 
 /**
  * Checks whether the request repeats, under another key, a request of this attempt on which the service may
@@ -121,27 +159,30 @@ function asMoved(request: KeyedRequest, related: Related): Comparison | undefine
       mayBeSameThing(request, earlier, related) &&
       earlier.state.effect.delivery !== 'rejected' &&
       related.statusOf(earlier) === 'open' &&
-      !hasFailedItsTry(earlier, related) &&
+      (!hasFailedItsTry(earlier, related) || mayTakeKeyOf(request, earlier, related)) &&
       !related.isExpectedAgain(earlier),
   );
   const candidates = open.filter((one) => reusableResponse(request, one) !== undefined);
   // An earlier attempt reused the wrong response, so take the last candidate this time. If that is wrong too,
   // all other candidates are ruled out by then, so two restarts are enough.
   if (related.withContent.some(related.isExpectedAgain)) candidates.reverse();
-  const path = pathOfCallName(request.call);
   const match =
     // If a request with this key and content has already reused a response, this is its repeat and gets the
     // same response.
     related.withContent.find((other) => related.reusedByKey(other) === request.key) ??
     // Prefer the same call, so that equal items with package-generated keys each get their own response.
-    candidates.find(({ call }) => pathOfCallName(call) === path) ??
+    candidates.find((one) => isOfSameCall(request, one)) ??
+    open.find((one) => isOfSameCall(request, one) && mayTakeKeyOf(request, one, related)) ??
     candidates[0] ??
     open[0];
   if (match === undefined) return undefined;
+  const response = reusableResponse(request, match);
+  if (response === undefined && mayTakeKeyOf(request, match, related))
+    return { type: 'allowed', repeats: match };
   return {
     type: 'conflict',
     mismatch: { kind: 'moved', earlier: match },
-    response: reusableResponse(request, match),
+    response,
     afterDoubt: asRepeatAfterDoubt(request, related),
   };
 }
@@ -150,7 +191,7 @@ function asMoved(request: KeyedRequest, related: Related): Comparison | undefine
  * Checks whether the request has the key of a request in `others` but different content. A user-chosen key
  * identifies one operation, whose content may have been corrected, so such a request is sent. But if the
  * earlier content has since appeared under another key, the key must depend on a position, whatever it is
- * made of.
+ * made of. So does a random key that a restart has drawn again.
  */
 function asReusedKey(
   request: KeyedRequest,
@@ -161,7 +202,7 @@ function asReusedKey(
     (other) => other.state.effect.delivery !== 'rejected' && statusOf(other) !== 'repeated',
   );
   if (earlier === undefined) return undefined;
-  const isPositional = request.hasCallKey || statusOf(earlier) !== 'open';
+  const isPositional = request.hasCallKey || isDrawn(request) || statusOf(earlier) !== 'open';
   return {
     type: isPositional ? 'conflict' : 'allowed',
     mismatch: { kind: 'reused-key', earlier },
@@ -178,11 +219,65 @@ function asRepeat(request: KeyedRequest, same: EarlierRequest, related: Related)
   // If the service mistook the request for another request before, it will do so again.
   const { kind, of } = same.mismatch ?? {};
   const shadowing = kind === 'reused-key' ? related.withKey.filter(({ id }) => id === of) : [];
-  return asReusedKey(request, shadowing, related) ?? ALLOWED;
+  const shadowed = asReusedKey(request, shadowing, related);
+  if (shadowed !== undefined) return shadowed;
+  const { response } = same;
+  return status === 'open' && response !== undefined && !related.sendsAll
+    ? { type: 'answered', earlier: same, response }
+    : ALLOWED;
+}
+
+/** Handles a request without a key, if an open request has its content. */
+function asKeylessRepeat(request: KeyedRequest, related: Related): Comparison | undefined {
+  const open = related.withContent.filter(
+    (one) =>
+      one.state.effect.delivery !== 'rejected' &&
+      related.statusOf(one) === 'open' &&
+      !related.isExpectedAgain(one),
+  );
+  if (related.withContent.some(related.isExpectedAgain)) open.reverse();
+  const own = open.filter((one) => isOfSameCall(request, one));
+  const candidates = own.length > 0 ? own : open;
+  const earlier = candidates.find((one) => reusableResponse(request, one)) ?? candidates[0];
+  if (earlier === undefined) return undefined;
+  const { state } = earlier;
+  const hasActed = state.effect.delivery === 'acted';
+  if (!related.sendsAll && (hasActed || isInFlight(state))) {
+    const response = reusableResponse(request, earlier);
+    // The response of another call is only lent, since that call may still come for it.
+    return response !== undefined && own.length > 0
+      ? { type: 'answered', earlier, response }
+      : { type: 'conflict', mismatch: { kind: 'moved', earlier }, response };
+  }
+  const isDenied =
+    denialOf(state.effect) === 'unavailable' ||
+    (earlier.status !== undefined && related.wasNotFound(earlier));
+  const isHarmful = hasActed ? related.isAbandoned(earlier) : !isDenied;
+  const mismatch = isHarmful ? ({ kind: 'after-doubt', earlier } as const) : undefined;
+  return { type: 'allowed', repeats: earlier, mismatch };
+}
+
+/**
+ * Checks whether a restarted call sends a new request, although it has not repeated one that was answered.
+ * The new one then probably stands for the same operation, with other data.
+ */
+function asReplacement(related: Related): Comparison | undefined {
+  const { ofCall, isAbandoned, isExpectedAgain, sendsAll } = related;
+  const earlier = ofCall.find(
+    (one) =>
+      isAbandoned(one) &&
+      !isExpectedAgain(one) &&
+      one.wasLookedUpAgain !== true &&
+      one.status !== undefined &&
+      one.state.effect.delivery !== 'rejected' &&
+      denialOf(one.state.effect) === undefined,
+  );
+  if (earlier === undefined || sendsAll) return undefined;
+  return { type: 'conflict', mismatch: { kind: 'replaced', earlier } };
 }
 
 function asNew(request: KeyedRequest, related: Related): Comparison {
-  if (related.isIncomplete && request.hasCallKey && related.same === undefined)
+  if (related.isIncomplete && !hasOwnKey(request) && related.same === undefined)
     return { type: 'conflict', mismatch: { kind: 'unknown' } };
   return { type: 'allowed', mismatch: asRepeatAfterDoubt(request, related) };
 }
@@ -193,6 +288,8 @@ const allowedAnyway = (comparison: Comparison): Comparison =>
     : comparison;
 
 export function compareRequest(request: KeyedRequest, related: Related): Comparison {
+  if (request.isKeyless === true)
+    return asKeylessRepeat(request, related) ?? asReplacement(related) ?? asNew(request, related);
   const { same, withKey } = related;
   // The call corrected this request after a rejection. It may send the original again, which will be rejected
   // again.
@@ -206,5 +303,6 @@ export function compareRequest(request: KeyedRequest, related: Related): Compari
   // This request was rejected before under this key, so it is a repeat of itself. Send it, even if an equal
   // request has another key.
   if (same !== undefined && moved !== undefined) return reused ?? allowedAnyway(moved);
-  return moved ?? reused ?? asNew(request, related);
+  const conflict = moved ?? (reused?.type === 'conflict' ? reused : asReplacement(related));
+  return conflict ?? reused ?? asNew(request, related);
 }

@@ -1,8 +1,8 @@
 /**
- * The repeat guard's record of a keyed request that the run has sent, and its conversion to and from the
+ * The repeat guard's record of an unsafe request that the run has sent, and its conversion to and from the
  * stored form. Some stored fields have other names.
  */
-import { tagOfText } from '@stormglass/core';
+import { pathOfCallName, tagOfText } from '@stormglass/core';
 import type {
   KeptRequest,
   KeyedRequest,
@@ -55,6 +55,15 @@ export interface EarlierRequest extends Omit<KeptRequest, OfState | Renamed> {
   /** The `key` of the request for which that call has reused its response. */
   readonly reusedByKey: string | undefined;
 }
+
+export const keyAtHost = (host: string, text: string): string =>
+  tagOfText(`${host.toLowerCase()} ${text}`);
+
+/** Names a request's call in every attempt and retry, even if its item has moved or its node was renamed. */
+export const keyPathOfRequest = ({
+  keyPath,
+  call,
+}: Pick<KeyedRequest, 'keyPath' | 'call'>): string => keyPath ?? pathOfCallName(call);
 
 export const idOfRequest = ({ key, digest }: Pick<KeyedRequest, 'key' | 'digest'>): string =>
   tagOfText(`${key} ${digest}`);

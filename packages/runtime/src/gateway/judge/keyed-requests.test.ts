@@ -132,19 +132,11 @@ describe('a request is in doubt', () => {
 test('a claim is new, and is therefore saved, only once', () => {
   const requests = sent(answer(201));
   const claim = { attempt: '2', of: ID, call: 'pay', how: 'repeated' };
-  const claims = [
-    claim,
-    { ...claim, how: 'lent' },
-    { ...claim, otherKey: 'x' },
-    { ...claim, how: 'asked' },
-  ];
+  const claims = [claim, { ...claim, how: 'lent' }, { ...claim, how: 'asked' }];
   expect(claims.flatMap((noted) => [requests.noteClaim(noted), requests.noteClaim(noted)])).toEqual(
     claims.flatMap(() => [true, false]),
   );
   expect(requests.noteClaim({ ...claim, of: 'none' })).toBe(false);
-  expect(requests.otherKeyOf(requests.get(ID), '2')).toBe('x');
-  requests.noteClaim({ ...claim, of: idOfRequest(ANN), call: 'pay~1', attempt: '2' });
-  expect(requests.otherKeyOf(requests.get(ID), '2')).toBeUndefined();
 });
 
 test('a retry replaces the calls inside its own node, and no others', () => {
@@ -204,19 +196,6 @@ test('a mismatch stays with its request when the request is sent again, and is r
     { key: 'a', isTold: true },
     { key: 'c', isTold: true },
   ]);
-});
-
-test("a host's reused response is kept beside its mismatch, also from a list of its own", () => {
-  const finding = { node: 'pay', method: 'POST', host: 'bank', key: 'k' };
-  const [moved, reused] = ['moved', 'reused-response'].map((kind) => ({
-    ...finding,
-    kind,
-    id: kind,
-  }));
-  const stored = new KeyedRequests(JSON.stringify({ findings: [moved, moved], reuses: [reused] }));
-  const end = { attempt: '1', hasFailed: false, checkpoint: new Map() };
-  const text = new RequestAccount(stored, end, () => false).textAfter();
-  expect(JSON.parse(text)).toEqual({ findings: [moved, reused] });
 });
 
 test('a lookup applies only to the requests that were sent before it and are still open', () => {

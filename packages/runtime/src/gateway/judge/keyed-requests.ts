@@ -1,5 +1,5 @@
 /**
- * Tracks the keyed requests of a segment and of earlier segments, and which of them each attempt has used.
+ * Tracks the unsafe requests of a segment and of earlier segments, and which of them each attempt has used.
  * The whole state can be rebuilt from the segment's records, so the controller of an accepted run reaches the
  * same conclusions as its gateway.
  */
@@ -19,6 +19,7 @@ import {
   type EarlierRequest,
   fromStored,
   idOfRequest,
+  keyPathOfRequest,
   type RequestStatus,
   toStored,
   type Use,
@@ -38,7 +39,7 @@ import {
 } from './request-state.ts';
 
 /** Records that a call of an attempt has used a request. */
-interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn' | 'otherKey'> {
+interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn'> {
   readonly use: Use;
   /** The `key` of the call's own request, if it differs from the used request's key. */
   readonly reusedByKey: string | undefined;
@@ -53,7 +54,10 @@ interface Sending {
 }
 
 const isWholeSuccess = (outcome: FetchOutcome): boolean =>
-  outcome.type === 'response' && outcome.status < 300 && outcome.isStreamed === undefined;
+  outcome.type === 'response' &&
+  outcome.delivery === 'acted' &&
+  outcome.status < 300 &&
+  outcome.isStreamed === undefined;
 
 function addTo(index: Map<string, EarlierRequest[]>, name: string, entry: EarlierRequest): void {
   const group = index.get(name);
@@ -84,6 +88,7 @@ export class KeyedRequests {
   readonly #byDigest = new Map<string, EarlierRequest[]>();
   readonly #byKey = new Map<string, EarlierRequest[]>();
   readonly #byLookup = new Map<string, EarlierRequest[]>();
+  readonly #byKeyPath = new Map<string, EarlierRequest[]>();
   readonly #sendings = new Map<number, Sending>();
   readonly #tries = new Map<string, LaterTries>();
 
@@ -115,7 +120,8 @@ export class KeyedRequests {
 
   noteSending(ordinal: number, attempt: string, request: KeyedRequest): Sending {
     const known = this.#entries.get(idOfRequest(request));
-    const entry = known ?? this.#add({ ...request, outcome: 'unknown', isAccountedFor: false });
+    const entry =
+      known ?? this.#add({ ...request, outcome: 'unknown', timesSent: 0, isAccountedFor: false });
     const sending = {
       entry,
       keepsResponse: request.keepsResponse === true,
@@ -124,10 +130,12 @@ export class KeyedRequests {
     this.#sendings.set(ordinal, sending);
     entry.state = afterSending(entry.state);
     entry.lastOrdinal = ordinal;
+    if (entry.timesSent !== undefined) entry.timesSent += 1;
     entry.mismatch = request.mismatch ?? entry.mismatch;
     entry.wasLookedUpAgain = undefined;
-    const { call, retriedIn } = request;
-    this.noteClaim({ attempt, of: entry.id, call, retriedIn, how: 'repeated' });
+    const { call, retriedIn, lentTo } = request;
+    const how = lentTo === undefined ? 'repeated' : 'lent';
+    this.noteClaim({ attempt, of: entry.id, call, retriedIn, how, lentTo });
     return sending;
   }
 
@@ -166,11 +174,7 @@ export class KeyedRequests {
     this.noteCall(claim.attempt, claim.call);
     const [claims, use] = [this.#claimsOn(entry), useOfStored(how)];
     const isKnown = claims.some(
-      (other) =>
-        other.attempt === claim.attempt &&
-        other.call === claim.call &&
-        other.use === use &&
-        (claim.otherKey === undefined || other.otherKey !== undefined),
+      (other) => other.attempt === claim.attempt && other.call === claim.call && other.use === use,
     );
     if (isKnown) return false;
     claims.push({ ...claim, use, reusedByKey: lentTo });
@@ -245,14 +249,17 @@ export class KeyedRequests {
   }
 
   relatedTo(
-    request: Pick<KeyedRequest, 'key' | 'digest'>,
+    request: Pick<KeyedRequest, 'key' | 'digest' | 'keyPath' | 'call'>,
     attempt: string,
-  ): Omit<Related, 'isExpectedAgain'> {
+  ): Omit<Related, 'isExpectedAgain' | 'wasNotFound' | 'sendsAll'> {
     return {
       same: this.#entries.get(idOfRequest(request)),
       withContent: this.#byDigest.get(request.digest) ?? [],
       withKey: this.#byKey.get(request.key) ?? [],
+      // Only a restart can abandon a request.
+      ofCall: this.#tries.size > 1 ? (this.#byKeyPath.get(keyPathOfRequest(request)) ?? []) : [],
       statusOf: (one) => this.statusOf(one, attempt),
+      isAbandoned: (one) => this.#isAbandoned(one, attempt),
       reusedByKey: (one) => this.#reusedByKey(one, attempt),
       isOfEarlierTry: (one) => this.#isOfEarlierTry(one, attempt),
       isIncomplete: this.inherited.isIncomplete === true,
@@ -286,11 +293,9 @@ export class KeyedRequests {
     return must(this.#claims.get(entry), 'each request has its claims');
   }
 
-  /** The `otherKey` of a claim of the attempt whose call no `retry` has replaced. */
-  otherKeyOf(entry: EarlierRequest, attempt: string): string | undefined {
-    return this.claimsIn(entry, attempt).find(
-      ({ call, otherKey }) => otherKey !== undefined && !this.#isReplaced(call, attempt),
-    )?.otherKey;
+  #isAbandoned(entry: EarlierRequest, attempt: string): boolean {
+    const claims = this.#claimsOn(entry);
+    return claims.length > 0 && claims.every((one) => one.attempt !== attempt);
   }
 
   /** The last claim of the attempt whose call no `retry` has replaced. */
@@ -317,6 +322,7 @@ export class KeyedRequests {
     this.#entries.set(entry.id, entry);
     addTo(this.#byDigest, entry.digest, entry);
     addTo(this.#byKey, entry.key, entry);
+    addTo(this.#byKeyPath, keyPathOfRequest(entry), entry);
     if (entry.lookup !== undefined) addTo(this.#byLookup, entry.lookup, entry);
     return entry;
   }

@@ -8,7 +8,7 @@ import type {
   ShownRequest,
   StoppedRequest,
 } from '../../protocol/values/keyed-requests.ts';
-import { OWN_KEY } from '../../protocol/values/request-findings.ts';
+import { harmlessRemedy, OWN_KEY } from '../../protocol/values/request-findings.ts';
 import type { Mismatch } from './compare-request.ts';
 
 const SEND =
@@ -25,18 +25,32 @@ const shownOf = ({ call, method, url, idempotencyKey, body }: ShownRequest): Sho
   body,
 });
 
-function remedyOf(request: KeyedRequest, { kind, earlier }: Mismatch): string {
+function remedyOfReplaced(conflictKey: string | undefined): string {
+  const key = JSON.stringify(conflictKey);
+  const remedy =
+    conflictKey === undefined
+      ? 'Make the request only from arguments and stored values.'
+      : `The run restarted after a conflict on the key ${key}. Read ${key} before the request, ` +
+        'and at a weaker level than serializable update it there, so that it is locked first.';
+  return (
+    `${remedy} Check the service's records before you run it again. If a package makes its keys ` +
+    'from random bytes, give the function "idempotencyKeys": "drawn".'
+  );
+}
+
+function remedyOf(
+  request: KeyedRequest,
+  { kind, earlier }: Mismatch,
+  conflictKey?: string,
+): string {
   if (kind === 'unknown' || earlier === undefined) return `To continue, ${SEND}.`;
+  if (kind === 'replaced') return remedyOfReplaced(conflictKey);
+  if (request.isKeyless === true)
+    return `Give the request an idempotency key, or ${SEND}. ${harmlessRemedy(request.host)}`;
   if (request.exactDigest !== undefined)
     return (
       'The key is in the URL or the body, so only the same call can repeat it. Retry with ' +
       `the original data, or ${SEND}.`
-    );
-  if (kind === 'moved' && !request.hasCallKey && !earlier.hasCallKey)
-    return (
-      `If a package generates the key, ${SEND}. If the two requests are separate operations, ` +
-      'give the function "idempotencyKeys": "own". Otherwise retry with the original key, so ' +
-      'that the service can detect the repeat.'
     );
   if (kind === 'moved')
     return (
@@ -51,18 +65,25 @@ function remedyOf(request: KeyedRequest, { kind, earlier }: Mismatch): string {
   );
 }
 
-export const stoppedRequestOf = (request: KeyedRequest, mismatch: Mismatch): StoppedRequest => ({
+export const stoppedRequestOf = (
+  request: KeyedRequest,
+  mismatch: Mismatch,
+  conflictKey: string | undefined,
+): StoppedRequest => ({
   kind: mismatch.kind,
   request: shownOf(request),
   earlier: mismatch.earlier && { ...shownOf(mismatch.earlier), status: mismatch.earlier.status },
-  remedy: remedyOf(request, mismatch),
+  remedy: remedyOf(request, mismatch, conflictKey),
 });
+
+const withKey = ({ idempotencyKey }: ShownRequest): string =>
+  idempotencyKey === '' ? 'without an idempotency key' : `with the key ${idempotencyKey}`;
 
 function causeOf({ kind, request, earlier }: StoppedRequest): string {
   if (earlier === undefined)
     return (
       'The requests of the failed run were not kept, so there is no way to check that this ' +
-      'key still identifies the same operation.'
+      'one is neither a repeat nor taken for one.'
     );
   const sent = `${earlier.call} sent ${earlier.method} ${earlier.url} earlier`;
   if (kind === 'reused-key')
@@ -72,19 +93,20 @@ function causeOf({ kind, request, earlier }: StoppedRequest): string {
       'The service would treat the two requests as one.'
     );
   const answer = earlier.status === undefined ? 'no answer' : `the answer ${earlier.status}`;
-  return (
-    `${sent} with the same content and the key ${earlier.idempotencyKey}, and received ` +
-    `${answer}. The service may act twice.`
-  );
+  const received = `${withKey(earlier)}, and received ${answer}`;
+  return kind === 'replaced'
+    ? `${sent}, ${received}. After a restart it made this different request instead.`
+    : `${sent} with the same content, ${received}. That response cannot be used again, and the ` +
+        'service may act twice.';
 }
 
 /** The message omits the bodies, because an endpoint may be configured to keep them out of the history. */
 export function failureOfStopped(stopped: StoppedRequest): Failure {
-  const { call, method, url, idempotencyKey } = stopped.request;
+  const { call, method, url } = stopped.request;
   return {
     type: 'retry-does-not-fit',
     detail:
-      `${call} did not send ${method} ${url} with the key ${idempotencyKey}. ` +
+      `${call} did not send ${method} ${url} ${withKey(stopped.request)}. ` +
       `${causeOf(stopped)} ${stopped.remedy}`,
   };
 }

@@ -5,7 +5,7 @@
 import { hostOfUrl } from '../../protocol/values/outbound.ts';
 
 export class PrecedingLookups {
-  /** New lookups. They are indexed by host only if a keyed request follows. */
+  /** New lookups. They are indexed by host only if an unsafe request follows. */
   #unsorted: (readonly [node: string, url: string])[] = [];
   readonly #last = new Map<string, string>();
 

@@ -5,16 +5,20 @@
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';
 
 /** With these statuses, a service turns a request away before looking at its idempotency key. */
-const TURNED_AWAY = new Set([401, 403, 408, 425, 429, 503]);
+const TURNED_AWAY = new Set([401, 403, 408, 425, 429]);
 /**
  * A service may return 409 while it is still processing the first request with the key, or after it has
  * acted.
  */
 const CONFLICT = 409;
 
-/** Whether the outcome tells its call what has become of the request, however often that was sent. */
+/**
+ * Whether the outcome tells its call what has become of the request, however often that was sent. A server
+ * error does not, since a service may act and then fail.
+ */
 export const isAnswer = (outcome: FetchOutcome): boolean =>
   outcome.type === 'response' &&
+  outcome.delivery !== 'failed' &&
   (outcome.delivery === 'acted' ? outcome.status < 400 : !TURNED_AWAY.has(outcome.status));
 
 /**

@@ -79,17 +79,15 @@ test('of responses that are too large together, only the largest are dropped', (
     });
   const { post } = runAfter(failed.textOfFailure());
   const decisions = shares.map((share) => post(`new ${share}`, { body: `${share}` }).type);
-  expect(decisions).toEqual(['reuse', 'stop', 'reuse']);
+  expect(decisions).toEqual(['reuse', 'send', 'reuse']);
 });
 
-test.each([
-  ['a time in the body', true, 'first', 'at=2', 'the time or a random value'],
-  ['a drawn key', false, 'second', 'at=1', 'If a package generates the key'],
-])('the remedy of a stop after a 503 names %s', (_, hasCallKey, key, body, words) => {
+test('the remedy of a stop after a 503 names a time in the body', () => {
   const failed = runAfter();
-  failed.post('first', { hasCallKey, body: 'at=1', status: 503 });
-  const { failure } = runAfter(failed.textOfFailure()).post(key, { hasCallKey, body });
-  expect(failure.detail).toContain(words);
+  failed.post('first', { hasCallKey: true, body: 'at=1', status: 503 });
+  const retry = runAfter(failed.textOfFailure());
+  const { failure } = retry.post('first', { hasCallKey: true, body: 'at=2' });
+  expect(failure.detail).toContain('the time or a random value');
 });
 
 describe('two concurrent calls', () => {

@@ -10,7 +10,7 @@
  *   3. The retry sends key k0 for Ben. The service takes it for a repeat, and never charges him.
  *   4. The retry sends key k1 for Ann. The service takes it for a new payment, and charges her again.
  *
- * So every keyed request is compared with the earlier requests of its run before it is sent.
+ * So every unsafe request is compared with the earlier requests of its run before it is sent.
  * keyed-requests.ts records those requests, request-state.ts says what became of each, and compare-request.ts
  * makes the comparison.
  * This class turns the result into a `Decision`. With `onMismatch: "stop"`, the request of step 3 stops the
@@ -40,18 +40,19 @@ import {
   previewOf,
   type RequestKey,
 } from '../../protocol/values/outbound.ts';
-import { compareRequest, type Comparison, type Mismatch } from './compare-request.ts';
-import { type EarlierRequest, storedUseOf, type Use } from './earlier-request.ts';
+import { compareRequest, type Comparison, hasOwnKey, type Mismatch } from './compare-request.ts';
+import { type EarlierRequest, keyAtHost, storedUseOf, type Use } from './earlier-request.ts';
 import { KeyedRequests } from './keyed-requests.ts';
 import { failureOfStopped, stoppedRequestOf } from './mismatch-texts.ts';
 import { receiptOfLookup } from './receipts.ts';
 import { isInFlight } from './request-state.ts';
 
 export type Decision =
-  | { readonly type: 'send'; readonly keyed: Intent['keyed'] }
+  /** With `idempotencyKey`, the request is sent with that in place of its own. */
+  | { readonly type: 'send'; readonly keyed: Intent['keyed']; readonly idempotencyKey?: string }
   /** The call gets the recorded outcome of its own request. */
   | { readonly type: 'replay'; readonly claim: RequestClaim | undefined }
-  /** The call gets the response to an equal request with another key. */
+  /** The call gets the response to an equal request of an earlier run, try or call. */
   | {
       readonly type: 'reuse';
       readonly claim: RequestClaim | undefined;
@@ -62,17 +63,21 @@ export type Decision =
   /** The attempt has reused a response for the wrong request. */
   | { readonly type: 'restart' };
 
-/** The request of a call that receives an earlier outcome. Without an idempotency key, only `call` is set. */
+/** The request of a call that receives an earlier outcome. For a harmless host, only `call` is set. */
 type Claimant = Pick<KeyedRequest, 'call'> & Partial<KeyedRequest>;
 
 interface ToDescribe {
   readonly request: FetchRequest;
   readonly key: RequestKey;
+  /** Names the segment and the attempt. */
+  readonly origin: string;
   readonly host: string;
   /** The URL of the last safe request to that host. */
   readonly lookup: string | undefined;
   readonly digestOf: (request: FetchRequest) => string;
 }
+
+const NOT_FOUND = new Set([404, 410]);
 
 export const recordOfClaim = (claim: RequestClaim): Omit<ResponseRecord, 'outcome'> => ({
   key: `claim ${tagOfText(JSON.stringify(claim))}`,
@@ -86,8 +91,13 @@ export class RepeatGuard {
   readonly #timers: Timers;
   /** The requests that an attempt had repeated before it restarted because of a wrong reuse. */
   readonly #expectedAgain = new Set<string>();
+  /** The attempt and the digest of each URL that was last answered with "not found". */
+  readonly #notFound = new Set<string>();
+  #keylessRequests = 0;
   readonly #waiting = new Set<() => void>();
-  #stopped: { readonly attempt: number; readonly request: StoppedRequest } | undefined;
+  #stopped:
+    | { readonly attempt: number; readonly request: StoppedRequest; readonly at: Mismatch }
+    | undefined;
 
   constructor(terms: JudgeTerms, saved: readonly ResponseRecord[], timers: Timers) {
     this.#terms = terms;
@@ -96,8 +106,10 @@ export class RepeatGuard {
     this.requests.noteSaved(saved);
   }
 
-  describe({ request, key, host, lookup, digestOf }: ToDescribe): KeyedRequest {
-    const { text, hasCallKey, inContent, idempotencyKeys, call, retriedIn } = key;
+  describe({ request, key, origin, host, lookup, digestOf }: ToDescribe): KeyedRequest {
+    const { text, hasCallKey, inContent, idempotencyKeys, call, retriedIn, keyPath } = key;
+    const isKeyless = text === '';
+    if (isKeyless) this.#keylessRequests += 1;
     const blank = (part: string): string =>
       inContent.reduce((all, one) => all.replaceAll(one, ''), part);
     const { method, url, body, isBase64Encoded } = request;
@@ -115,7 +127,9 @@ export class RepeatGuard {
           : { ...request, url: blank(url), body: body && blank(body) },
       ),
       exactDigest: inContent.length === 0 ? undefined : digestOf(request),
-      key: tagOfText(`${host.toLowerCase()} ${text}`),
+      key: keyAtHost(host, isKeyless ? `\n${origin} ${this.#keylessRequests}` : text),
+      isKeyless: isKeyless || undefined,
+      keyPath,
       hasCallKey,
       idempotencyKeys,
       question: lookup && tagOfText(lookup),
@@ -168,15 +182,25 @@ export class RepeatGuard {
   /**
    * Decides about a request that has no recorded outcome. If it is to be sent, the caller must record that in
    * the same event-loop turn.
+   * @param conflictKey as in `JudgeTerms`
    */
-  decide(request: KeyedRequest, attempt: number): Decision {
+  decide(request: KeyedRequest, attempt: number, conflictKey?: string): Decision {
     const comparison = this.#compare(request, attempt);
     if (comparison.type === 'wrong-reuse') return this.#restartFor(comparison.earlier, attempt);
+    if (comparison.type === 'answered') {
+      const { earlier, response } = comparison;
+      const claim = this.#claim(earlier, request, attempt, 'repeated', undefined);
+      return { type: 'reuse', claim, earlier, response };
+    }
     if (comparison.type === 'allowed' || this.#terms.onMismatch === 'send') {
       const afterDoubt = comparison.type === 'conflict' ? comparison.afterDoubt : undefined;
       const { kind, earlier } = afterDoubt ?? comparison.mismatch ?? {};
       const sent = { ...request, mismatch: kind && { kind, of: earlier?.id } };
-      return { type: 'send', keyed: { attempt: this.tagOf(attempt), request: sent } };
+      return this.#send(
+        sent,
+        attempt,
+        comparison.type === 'allowed' ? comparison.repeats : undefined,
+      );
     }
     const { mismatch, response } = comparison;
     const { earlier } = mismatch;
@@ -187,9 +211,19 @@ export class RepeatGuard {
         earlier,
         response,
       };
-    const stopped = stoppedRequestOf(request, mismatch);
-    if (this.#stopped?.attempt !== attempt) this.#stopped = { attempt, request: stopped };
+    const stopped = stoppedRequestOf(request, mismatch, conflictKey);
+    if (this.#stopped?.attempt !== attempt)
+      this.#stopped = { attempt, request: stopped, at: mismatch };
     return { type: 'stop', failure: failureOfStopped(stopped) };
+  }
+
+  #send(request: KeyedRequest, attempt: number, repeats: EarlierRequest | undefined): Decision {
+    const keyedOf = (sent: KeyedRequest) => ({ attempt: this.tagOf(attempt), request: sent });
+    if (repeats === undefined) return { type: 'send', keyed: keyedOf(request) };
+    const { key, idempotencyKey } = repeats;
+    if (request.isKeyless === true) return { type: 'send', keyed: keyedOf({ ...request, key }) };
+    const keyed = keyedOf({ ...request, key, idempotencyKey, lentTo: request.key });
+    return { type: 'send', keyed, idempotencyKey };
   }
 
   /**
@@ -198,9 +232,10 @@ export class RepeatGuard {
    * the name is therefore the call key. With `"send"`, the path is used anyway, and the run is marked. A key
    * chosen by the author is part of the name.
    */
-  placeOf(path: string, { hasCallKey, key, idempotencyKeys }: KeyedRequest): string {
+  placeOf(path: string, request: KeyedRequest): string {
+    const { hasCallKey, key } = request;
     if (hasCallKey) return this.#terms.onMismatch === 'stop' ? `=${key}` : path;
-    return idempotencyKeys === 'own' ? `${path}=${key}` : path;
+    return hasOwnKey(request) ? `${path}=${key}` : path;
   }
 
   /**
@@ -211,7 +246,8 @@ export class RepeatGuard {
     const own = this.requests.sentAs(ordinal);
     if (own === undefined) return { type: 'replay', claim: undefined };
     this.requests.noteCall(this.tagOf(attempt), by.call);
-    if (this.requests.statusOf(own, this.tagOf(attempt)) === 'response-reused')
+    const claim = this.requests.claimOn(own, this.tagOf(attempt));
+    if (claim?.use === 'response-reused' && claim.reusedByKey !== by.key)
       return this.#restartFor(own, attempt);
     const isOfOtherCall = own.hasCallKey && by.hasCallKey === true && by.key !== own.key;
     const reusedByKey = isOfOtherCall ? by.key : undefined;
@@ -219,8 +255,10 @@ export class RepeatGuard {
   }
 
   /** Call when a safe request has been sent and answered. */
-  onLookup(url: string, attempt: number): RequestClaim[] {
+  onLookup(url: string, attempt: number, status: number): RequestClaim[] {
     const tag = this.tagOf(attempt);
+    if (NOT_FOUND.has(status)) this.#notFound.add(`${tag} ${tagOfText(url)}`);
+    else this.#notFound.delete(`${tag} ${tagOfText(url)}`);
     return this.requests
       .openAfter(tagOfText(url), tag)
       .map(({ id }) => ({ attempt: tag, of: id, call: '', how: 'asked' }) as const)
@@ -235,7 +273,7 @@ export class RepeatGuard {
   }
 
   /**
-   * Records that a node's next try has begun. The try may make no keyed request, so the repeat guard would
+   * Records that a node's next try has begun. The try may make no unsafe request, so the repeat guard would
    * not otherwise learn of it.
    */
   onNextTry(call: string, attempt: number): RequestClaim {
@@ -246,6 +284,12 @@ export class RepeatGuard {
 
   stoppedIn(attempt: number): StoppedRequest | undefined {
     return this.#stopped?.attempt === attempt ? this.#stopped.request : undefined;
+  }
+
+  /** The request that went out before the restart, if the attempt has stopped at its replacement. */
+  replacedIn(attempt: number): EarlierRequest | undefined {
+    const { at } = this.#stopped?.attempt === attempt ? this.#stopped : {};
+    return at?.kind === 'replaced' ? at.earlier : undefined;
   }
 
   tagOf(attempt: number): string {
@@ -265,6 +309,9 @@ export class RepeatGuard {
     return compareRequest(request, {
       ...this.requests.relatedTo(request, tag),
       isExpectedAgain: ({ id }) => this.#expectedAgain.has(id),
+      wasNotFound: ({ lookup, wasLookedUpAgain }) =>
+        wasLookedUpAgain === true && this.#notFound.has(`${tag} ${lookup}`),
+      sendsAll: this.#terms.onMismatch === 'send',
     });
   }
 
@@ -289,14 +336,11 @@ export class RepeatGuard {
     use: Use,
     reusedByKey: string | undefined,
   ): RequestClaim | undefined {
-    const hasOtherKey = by.key !== undefined && by.key !== earlier.key;
-    const mayBeOtherThing = hasOtherKey && !earlier.hasCallKey && by.idempotencyKeys !== 'drawn';
     const claim = {
       attempt: this.tagOf(attempt),
       of: earlier.id,
       call: by.call,
       retriedIn: by.retriedIn,
-      ...(mayBeOtherThing && { otherKey: by.idempotencyKey }),
       how: storedUseOf(use),
       lentTo: reusedByKey,
     };

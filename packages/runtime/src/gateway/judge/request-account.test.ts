@@ -1,4 +1,4 @@
-// Which keyed requests need attention. `request-script.ts` explains the scripts.
+// Which requests need attention. `request-script.ts` explains the scripts.
 import { describe, expect, test } from 'vitest';
 import type { GivenOutcomes } from '../../protocol/values/given.ts';
 import { linesOf, playRequests } from '../../testkit/request-script.ts';
@@ -18,7 +18,7 @@ describe('[JUDGE5] each outcome, against each disposition of its call', () => {
     [['200', '299', '300', '399', '303 200'],   NONE,      TAKEN,   TAKEN,     OPEN],
     [['303 400', '303 404', '303 503'],         TAKEN,     TAKEN,   TAKEN,     OPEN],
     [['400', '409', '429', '499', 'forbidden'], NONE,      NONE,    NONE,      NONE],
-    [['500', '502', '504', '599'],              NONE,      UNSURE,  UNSURE,    OPEN],
+    [['500', '502', '504', '599'],              UNSURE,    UNSURE,  UNSURE,    OPEN],
     [['503'],                                   NONE,      NONE,    NONE,      OPEN],
     [['lost', '…'],                             UNSURE,    UNSURE,  UNSURE,    OPEN],
   ] as const;
@@ -48,11 +48,12 @@ describe('[JUDGE6] a repeat under the same key, after a call that has been dropp
     // first  repeat                                      committed  dropped
     ['lost',  ['200'],                                    NONE,      TAKEN],
     ['lost',  ['400', '402', '404', '422'],               NONE,      NONE],
-    ['lost',  ['409', '500'],                             NONE,      UNSURE],
+    ['lost',  ['409'],                                    NONE,      UNSURE],
+    ['lost',  ['500'],                                    UNSURE,    UNSURE],
     ['lost',  ['401', '403', '408', '425', '429', '503'], UNSURE,    UNSURE],
     ['lost',  ['lost', 'forbidden'],                      UNSURE,    UNSURE],
-    ['200',   ['200', '402', '409', '500'],               NONE,      TAKEN],
-    ['200',   ['429', '503', 'lost'],                     TAKEN,     TAKEN],
+    ['200',   ['200', '402', '409'],                      NONE,      TAKEN],
+    ['200',   ['429', '500', '503', 'lost'],              TAKEN,     TAKEN],
     ['503',   ['503', '429', 'forbidden'],                NONE,      NONE],
     ['503',   ['lost'],                                   UNSURE,    UNSURE],
     ['402',   ['503'],                                    NONE,      NONE],
@@ -118,7 +119,7 @@ test.each(
     key=ann body=ann dropped -> sent, 201
     end -> uncommitted`,
     'nor does it across a checkpoint': `
-    key=ann body=ann -> sent, 500
+    key=ann body=ann -> sent, 409
     checkpoint
     key=ann body=ann dropped -> sent, 201
     end -> uncommitted`,
@@ -130,10 +131,9 @@ test.each(
     'a 500 does, even if its call was committed': `
     key=k0 body=ann by=pay[0] -> sent, 500
     key=k1 body=ann by=pay[1] -> sent as after-doubt, 201
-    checkpoint -> after-doubt
-    retry -> after-doubt
-    checkpoint -> after-doubt
-    end -> after-doubt`,
+    checkpoint -> after-doubt, unanswered
+    retry -> after-doubt, unanswered
+    end -> after-doubt, unanswered`,
     'a harmless host gives no mark': `
     key=k0 body=hi to=llm dropped -> sent, lost
     key=k1 body=hi to=llm -> sent as after-doubt, 200
@@ -212,70 +212,58 @@ test.each(
     key=ann body=ann -> sent, 201
     retry without-receipts -> uncommitted
     end -> open`,
-    'a response under another key is never silent': `
-    key=t1 body=refund -> sent, 201
-    retry
-    key=t4 body=refund -> gets the response of t1
-    checkpoint -> reused-response
-    end -> reused-response`,
-    'nor is a recorded response after a restart, even if its own request follows': `
-    key=t1 body=refund -> sent, 201
-    restart
-    key=t4 body=refund replays=1 -> replay
-    key=t1 body=refund by=other -> sent, 201
-    end -> reused-response`,
     'a recorded response under the same key, or a drawn one, accounts for its request': `
     key=t1 body=refund -> sent, 201
     key=x body=mail -> sent, 201
     restart
     key=t1 body=refund replays=1 -> replay
-    key=y body=mail keys=drawn replays=2 -> replay
+    key=y body=mail replays=2 -> replay
     end -> no mark`,
     "a recorded response under another call's key marks the run": `
     key=k0 body=tea -> sent, 201
     restart
     key=k1 body=tea replays=1 -> replay
     end -> reused-key`,
-    'a response under another key is silent only if a package generates the keys': `
+    'a response under another key needs no action if the key is random': `
     key=x body=refund -> sent, 201
     retry
-    key=y body=refund keys=drawn -> gets the response of x
+    key=y body=refund -> gets the response of x
     end -> no mark`,
   }),
 )('[JUDGE5] [JUDGE6] %s', (_, script) => expectPlay(script));
 
 describe('[JUDGE7] a request that was sent beside an equal open one, before a checkpoint', () => {
   const START = `
-    key=ben body=tea -> sent, 201
+    key=k2 body=tea -> sent, 201
     retry
-    key=ann body=tea -> sent as moved, 201
+    key=k3 body=tea -> sent as moved, 201
     checkpoint -> moved`;
 
   test.each(
     Object.entries({
       'needs no action once a later segment has made the open one too': `
       checkpoint -> moved
-      key=ben body=tea -> sent, 201
+      key=k2 body=tea -> sent, 201
       checkpoint -> withdrawn
       end -> no mark`,
       'is withdrawn together with each other such request': `
-      key=cy body=tea -> sent as moved, 201
+      key=k4 body=tea -> sent as moved, 201
       checkpoint -> moved, moved
-      key=ben body=tea -> sent, 201
+      key=k2 body=tea -> sent, 201
       end -> withdrawn, withdrawn`,
       'stays if the open one never comes': `
       end -> moved, open`,
       'stays for a retry if the segment that made the open one has failed': `
-      key=ben body=tea -> sent, 201
+      key=k2 body=tea -> sent, 201
       retry
       end -> moved, open`,
       'does not hide a finding of the same host that nothing can clear': `
       key=k0 body=cake -> sent, 500
       key=k1 body=cake -> sent as after-doubt, 201
       checkpoint
-      key=ben body=tea -> sent, 201
+      key=k2 body=tea -> sent, 201
       checkpoint
-      end -> after-doubt`,
+      end -> after-doubt, unanswered`,
     }),
   )('%s', (_, script) => {
     const lines = linesOf(START + script);

@@ -1,8 +1,8 @@
 /**
- * Accounts for the keyed requests at the end of a segment (docs/internals/runs.md#accounting). It only
+ * Accounts for the unsafe requests at the end of a segment (docs/internals/runs.md#accounting). It only
  * reports, and never changes what is sent.
  *
- * The rule: a keyed request is accounted for if a committed call has received its answer. Any other request
+ * The rule: a request is accounted for if a committed call has received its answer. Any other request
  * on which the service may have acted needs attention. `request-account.test.ts` has a short script for each
  * case.
  */
@@ -16,6 +16,7 @@ import {
   type SegmentEnd,
   textOfKeyedRequests,
 } from '../../protocol/values/keyed-requests.ts';
+import { hasOwnKey } from './compare-request.ts';
 import { type EarlierRequest, receiptOfEffect, toStored } from './earlier-request.ts';
 import type { KeyedRequests } from './keyed-requests.ts';
 import { lookupsIn } from './receipts.ts';
@@ -38,10 +39,16 @@ const findingOf = (kind: RequestFinding['kind'], request: EarlierRequest): Reque
   id: `${request.id} ${kind}`,
   key: request.idempotencyKey,
   hasCallKey: request.hasCallKey,
+  isKeyless: request.isKeyless,
+  status: request.status,
+  timesSent: request.timesSent,
 });
 
 /** A finding for an unaccounted request uses the request's own id, so that it can be withdrawn later. */
-const openFindingOf = (kind: RequestFinding['kind'], request: EarlierRequest): RequestFinding => ({
+export const openFindingOf = (
+  kind: RequestFinding['kind'],
+  request: EarlierRequest,
+): RequestFinding => ({
   ...findingOf(kind, request),
   id: request.id,
   isTold: wasReported(request.state) || undefined,
@@ -54,26 +61,21 @@ const asReported = (one: RequestFinding): RequestFinding => ({ ...one, isTold: t
 
 const asFinal = (one: RequestFinding): RequestFinding => ({ ...one, clearedBy: undefined });
 
-function firstOfEachHost(findings: readonly RequestFinding[] = []): RequestFinding[] {
+function firstOfEachHost(findings: readonly RequestFinding[]): RequestFinding[] {
   const all = Array.from(Map.groupBy(findings, ({ host }) => host).values(), ([one]) => one ?? []);
   return all.flat().slice(0, MARKED_HOSTS_MAX);
 }
 
 /**
- * A mark names the first mismatch and the first reused response of its host, so both are kept. Findings that
- * can be cleared are kept one by one, since none can stand for another. Those beyond the limit become final.
+ * A mark names the first mismatch of its host, so that one is kept. Findings that can be cleared are kept one
+ * by one, since none can stand for another. Those beyond the limit become final.
  */
 function findingsToKeep(findings: readonly RequestFinding[]): RequestFinding[] | undefined {
   const clearable = new Set(
     findings.filter(({ clearedBy }) => clearedBy !== undefined).slice(0, MARKED_CASES_MAX),
   );
   const final = findings.filter((one) => !clearable.has(one)).map(asFinal);
-  const { mismatches, reuses } = Object.groupBy(final, ({ kind }) =>
-    kind === 'reused-response' ? 'reuses' : 'mismatches',
-  );
-  return findings.length === 0
-    ? undefined
-    : [...firstOfEachHost(mismatches), ...clearable, ...firstOfEachHost(reuses)];
+  return findings.length === 0 ? undefined : [...firstOfEachHost(final), ...clearable];
 }
 
 export class RequestAccount {
@@ -108,11 +110,9 @@ export class RequestAccount {
     const { cleared = [], earlier = [] } = Object.groupBy(inherited.findings ?? [], (one) =>
       this.#isCleared(one) ? 'cleared' : 'earlier',
     );
-    const mismatches = [
-      ...this.#mismatches(),
-      ...this.#reuses(),
-      ...earlier.map(asReported),
-    ].filter(({ host }) => !this.#isHarmless(host));
+    const mismatches = [...this.#mismatches(), ...earlier.map(asReported)].filter(
+      ({ host }) => !this.#isHarmless(host),
+    );
     const unaccounted = new Set(all.filter((one) => this.#needsPerson(one)));
     return {
       mismatches: this.#calls === undefined ? mismatches.map(asFinal) : mismatches,
@@ -142,11 +142,7 @@ export class RequestAccount {
           : this.#leftAt(calls),
       findings: findingsToKeep(
         calls
-          ? [
-              ...findings.filter((one) => !this.#isCleared(one)),
-              ...this.#mismatches(),
-              ...this.#reuses(),
-            ]
+          ? [...findings.filter((one) => !this.#isCleared(one)), ...this.#mismatches()]
           : findings,
       ),
       accounted: calls === undefined ? inherited.accounted : this.#accountedIds(),
@@ -162,8 +158,7 @@ export class RequestAccount {
     const added = this.#requests.all.filter(
       (request) =>
         request.state.effect.delivery === 'acted' &&
-        !request.hasCallKey &&
-        request.idempotencyKeys !== 'drawn' &&
+        hasOwnKey(request) &&
         this.#hasCommittedAnswer(request),
     );
     const ids = [...new Set([...this.#accountedBefore, ...added.map(({ id }) => id)])];
@@ -181,7 +176,9 @@ export class RequestAccount {
 
   #mayHaveActed(request: EarlierRequest): boolean {
     const { effect } = request.state;
-    if (effect.delivery === 'rejected' || denialOf(effect) === 'rejected') return false;
+    if (effect.delivery === 'rejected') return false;
+    // Without a key, the rejection of a repeat says nothing about the first request.
+    if (denialOf(effect) === 'rejected') return request.isKeyless === true;
     return denialOf(effect) !== 'unavailable' || !this.#hasMet(request);
   }
 
@@ -194,7 +191,8 @@ export class RequestAccount {
   #hasCommittedAnswer(request: EarlierRequest): boolean {
     if (isAccountedFor(request.state) || this.#accountedBefore.has(request.id)) return true;
     // If the receipts are unknown, every call of a committed attempt counts.
-    if (this.#receipts === undefined) return !this.#end.hasFailed && !this.#isOpen(request);
+    if (this.#receipts === undefined)
+      return !this.#end.hasFailed && !this.#isOpen(request) && (request.status ?? 0) < 500;
     // Accept a receipt for `acted` too, since a full disk may have prevented the response from being
     // recorded.
     return [request.state.effect, effectOf('acted')].some((effect) =>
@@ -297,17 +295,6 @@ export class RequestAccount {
     };
   }
 
-  /**
-   * Finds responses that a call received for a request with another key, without its function having allowed
-   * that.
-   */
-  #reuses(): RequestFinding[] {
-    return this.#requests.all.flatMap((request) => {
-      const otherKey = this.#requests.otherKeyOf(request, this.#end.attempt);
-      return otherKey === undefined ? [] : { ...findingOf('reused-response', request), otherKey };
-    });
-  }
-
   /** The requests of the attempt that were sent despite a mismatch, and that nothing has cleared since. */
   #mismatches(): RequestFinding[] {
     const { attempt } = this.#end;
@@ -340,9 +327,12 @@ export class RequestAccount {
     if (kind === 'unknown') return true;
     const other = this.#requests.get(of);
     if (other === undefined) return false;
+    // `other === request` means that the request was sent again without a key.
     if (kind === 'after-doubt')
-      return isInDoubt(afterFlight(other.state)) && this.#mayHaveActed(other);
-    // `other === request` means that a committed call reused the response to this exact request.
+      return (
+        other === request || (isInDoubt(afterFlight(other.state)) && this.#mayHaveActed(other))
+      );
+    // Here it means that a committed call reused the response to this exact request.
     return other === request || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
   }
 }

@@ -12,7 +12,7 @@ describe('after a 500', () => {
       'a repeat under another key in the same attempt is sent, and marks the run': `
         key=x body=ann -> sent, 500
         key=y body=ann -> sent as after-doubt, 201
-        end -> after-doubt`,
+        end -> after-doubt, unanswered`,
       'a repeat under another key in a later attempt stops the run': `
         key=k0 body=ann -> sent, 500
         restart
@@ -29,9 +29,9 @@ describe('after a 500', () => {
         key=k0 body=ann dropped -> sent, 500
         key=k0 body=ann dropped -> sent, 409
         end -> unanswered`,
-      'a committed call that has received the 500 accounts for the request': `
+      'a committed call that has received the 500 does not account for the request': `
         key=k0 body=ann -> sent, 500
-        end -> no mark`,
+        end -> unanswered`,
       'a committed call that has only received a 429 does not account for the request': `
         key=k0 body=ann dropped -> sent, 500
         key=k0 body=ann -> sent, 429

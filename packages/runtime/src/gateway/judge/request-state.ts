@@ -1,5 +1,5 @@
 /**
- * The state of one keyed request over all the times that it was sent, and the pure functions that change it.
+ * The state of one unsafe request over all the times that it was sent, and the pure functions that change it.
  * The state has three independent parts: what the service did, what the call has learnt, and whether a person
  * has to look.
  *
@@ -10,8 +10,10 @@
  *
  *   The repeat has                      It is
  *   the same key and content            sent, because the service can recognize it
- *   another key, in the same attempt    sent, and marks the run as `after-doubt`
- *   another key, in a later attempt     a conflict (`moved`), because the service would act again
+ *   no key                              sent, and marks the run as `after-doubt`
+ *   a new random key, in a later try    sent under the first key
+ *   another call key, in that attempt   sent, and marks the run as `after-doubt`
+ *   another call key, in a later one    a conflict (`moved`), because the service would act again
  *   the same call key, other content    a conflict (`reused-key`), if the attempt has not sent the first
  *
  * A conflict stops the run, or with `"onMismatch": "send"` is sent and marks the run. The response to a
@@ -23,7 +25,7 @@
  *   409, 429, another 5xx, or nothing   still `unknown`
  *
  * When the run ends, request-account.ts reports an `unknown` request only if no committed call has received a
- * response that tells what became of it. A 500 counts as such a response; a 429, a 503 or a timeout does not.
+ * response that tells what became of it. A 409 counts as such a response; a 429, a 5xx or a timeout does not.
  */
 import { assert, type Delivery, mayHaveActed } from '@stormglass/core';
 import type { FetchOutcome } from '../../protocol/values/outbound.ts';

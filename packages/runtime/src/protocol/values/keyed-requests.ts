@@ -1,6 +1,7 @@
 /**
- * The unsafe requests with an idempotency key that a run may still repeat
- * (docs/internals/runs.md#the-repeat-guard). They pass to the next segment, and to a retry, as JSON text.
+ * The unsafe requests that a run may still repeat (docs/internals/runs.md#the-repeat-guard). Each has a key:
+ * its idempotency key, or one that the repeat guard makes up. They pass to the next segment, and to a retry,
+ * as JSON text.
  */
 import { keyOrigins, mismatchRules } from '@stormglass/core';
 import * as z from 'zod';
@@ -20,6 +21,7 @@ const shownRequest = z.object({
   call: z.string(),
   method: z.string(),
   url: z.string(),
+  /** Empty if the request has none. */
   idempotencyKey: z.string(),
   /** Kept only with `"onMismatch": "stop"`, and only if the body is text. */
   body: z.string().optional(),
@@ -31,10 +33,11 @@ export type ShownRequest = z.infer<typeof shownRequest>;
  *
  * - `moved`: it has the same content but a different key.
  * - `reused-key`: it has the same key but different content.
- * - `after-doubt`: it repeats, under a different key, a request of the same attempt whose outcome is unknown.
+ * - `replaced`: after a restart, its call sends it in place of a request that has been answered.
+ * - `after-doubt`: it repeats a request whose outcome is unknown, under a different key or without one.
  * - `unknown`: not all earlier requests were kept, so a conflict cannot be ruled out.
  */
-export const mismatchKind = z.enum(['moved', 'reused-key', 'after-doubt', 'unknown']);
+export const mismatchKind = z.enum(['moved', 'reused-key', 'replaced', 'after-doubt', 'unknown']);
 export type MismatchKind = z.infer<typeof mismatchKind>;
 
 export const keyedRequest = shownRequest.extend({
@@ -45,9 +48,15 @@ export const keyedRequest = shownRequest.extend({
   exactDigest: z.string().optional(),
   /** A digest of its host and its key. */
   key: z.string(),
+  /** The request has no idempotency key, so the service cannot recognize a repeat. */
+  isKeyless: z.boolean().optional(),
+  /** The path from which its call's key is derived, if that is not the call's own path. */
+  keyPath: z.string().optional(),
+  /** If the request is sent under an earlier request's idempotency key: the `key` that its call gave it. */
+  lentTo: z.string().optional(),
   /** The key contains a `cloud.invocation.key`, so it identifies a position in the run. */
   hasCallKey: z.boolean(),
-  /** The `idempotencyKeys` setting of the calling function. */
+  /** `drawn` if the key is random, so that a retry has another one for the same operation. */
   idempotencyKeys: z.enum(keyOrigins).optional(),
   /** A digest of the URL of the last safe request to the same host before this request. */
   question: z.string().optional(),
@@ -80,11 +89,6 @@ export const requestClaim = z.object({
    * key.
    */
   lentTo: z.string().optional(),
-  /**
-   * The call's own idempotency key, as shown to users. Set if it differs from the earlier request's key and
-   * may identify a different operation.
-   */
-  otherKey: z.string().optional(),
 });
 export type RequestClaim = z.infer<typeof requestClaim>;
 
@@ -95,6 +99,8 @@ const keptRequest = keyedRequest.extend({
    */
   outcome: z.enum(['acted', 'unknown', 'refused']),
   status: z.number().optional(),
+  /** How often the request was sent, if that is known. */
+  timesSent: z.number().optional(),
   response: fetchOutcome.optional(),
   /**
    * The request's last call did not learn the outcome, because it ended before the response or received an
@@ -115,30 +121,30 @@ const keptRequest = keyedRequest.extend({
   isTold: z.boolean().optional(),
   /** Set if a checkpoint has committed a call that used the request. `call` then names that call. */
   committed: holding.optional(),
-  lentTo: z.string().optional(),
 });
 export type KeptRequest = z.infer<typeof keptRequest>;
 
 /**
  * A reason for the `repeated-request` mark. It is a kind of mismatch, or one of these:
  *
- * - `reused-response`: a call with `otherKey` received the request's response, and its function has not
- *   declared that to be allowed.
  * - `open`: an earlier attempt, try or run sent the request, and the last did not.
  * - `uncommitted`: the service acted, but no call that knew this was committed.
  * - `unanswered`: the service may have acted, and no committed call knows whether it did.
  */
 const requestFinding = z.object({
-  kind: z.enum([...mismatchKind.options, 'reused-response', 'open', 'uncommitted', 'unanswered']),
+  kind: z.enum([...mismatchKind.options, 'open', 'uncommitted', 'unanswered']),
   node: z.string(),
   method: z.string(),
   host: z.string(),
   id: z.string(),
-  /** The idempotency key as shown to users. Empty if it is unknown. */
+  /** The idempotency key as shown to users. Empty if it is unknown, or if there is none. */
   key: z.string(),
   /** Absent if it is unknown. */
   hasCallKey: z.boolean().optional(),
-  otherKey: z.string().optional(),
+  /** These three are as in the request. */
+  isKeyless: z.boolean().optional(),
+  status: z.number().optional(),
+  timesSent: z.number().optional(),
   /**
    * For `moved`, while the run continues: the id of the equal open request. If a later segment makes that
    * request too, the two were separate operations, and the finding is withdrawn.
@@ -176,6 +182,8 @@ export const requestMark = z.preprocess(
     cases: z.array(z.string()),
     /** The message is about a request of an abandoned attempt, try or run. */
     isAbandoned: z.boolean(),
+    /** The stored key whose conflict made the run abandon that attempt. */
+    conflictKey: z.string().optional(),
   }),
 );
 export type RequestMark = z.infer<typeof requestMark>;
@@ -309,7 +317,6 @@ export function maskKeyedRequests(
     ...finding,
     host: hide(finding.host),
     key: hide(finding.key),
-    otherKey: finding.otherKey && hide(finding.otherKey),
   });
   const { stopped } = kept;
   return textOfKeyedRequests({
@@ -334,6 +341,8 @@ export const judgeTerms = z.object({
   /** The requests of earlier segments and runs. */
   earlier: z.string().optional(),
   tryNumber: z.number().optional(),
+  /** The stored key whose conflict has restarted the run, by its name in the space. */
+  conflictKey: z.string().optional(),
 });
 export type JudgeTerms = z.infer<typeof judgeTerms>;
 

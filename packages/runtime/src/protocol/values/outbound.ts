@@ -25,8 +25,11 @@ const fetchRequest = z.object({
   redirect: z.enum(['follow', 'manual', 'error']),
   /** As in `OutboundRequest`. */
   isVerbatim: z.literal(true).optional(),
-  /** As in `OutboundRequest`. */
-  stopAt301: z.literal(true).optional(),
+  /** These two are as in `OutboundRequest`. */
+  stopAt302: z.literal(true).optional(),
+  judgeBody: z.literal(true).optional(),
+  /** A 2xx response is kept for later runs, until a call that has received it commits. */
+  once: z.literal(true).optional(),
 });
 export type FetchRequest = z.infer<typeof fetchRequest>;
 
@@ -38,8 +41,6 @@ const fetchResponse = z.object({
   statusText: z.string(),
   url: z.string(),
   isRedirected: z.boolean(),
-  /** As in `OutboundResponse`. */
-  becameGetAt: z.number().optional(),
   headers,
   body: z.string(),
   isBase64Encoded: z.boolean(),
@@ -125,17 +126,19 @@ export type SentChunk = z.infer<typeof sentChunk>;
 const requestKey = z.object({
   /**
    * The value of the idempotency header or, without that header, each `cloud.invocation.key` found anywhere
-   * in the request.
+   * in the request. Empty if there is neither.
    */
   text: z.string(),
   hasCallKey: z.boolean(),
   /** Each `cloud.invocation.key` in the URL or the body, as it is spelled there. */
   inContent: z.array(z.string()),
-  /** The setting of the call's function. */
+  /** `drawn` if the call's function says so, or if the key is a UUID that the run has drawn. */
   idempotencyKeys: z.enum(keyOrigins).optional(),
   /** These two fields are as in `CallId`, where `call` is called `name`. */
   call: z.string(),
   retriedIn: z.string().optional(),
+  /** The path from which the call's key is derived, if that is not the call's own path. */
+  keyPath: z.string().optional(),
 });
 export type RequestKey = z.infer<typeof requestKey>;
 
@@ -175,7 +178,7 @@ export const outboundAsk = z.discriminatedUnion('type', [
   z.object({ type: z.literal('returned'), value: z.string() }),
   /**
    * A `retry` is about to begin the named call, and waits for `executor.noted`. Sent only if the attempt has
-   * made a keyed request. May arrive more than once.
+   * made an unsafe request. May arrive more than once.
    */
   z.object({ type: z.literal('next-try'), call: z.string() }),
   /** Answered when the endpoint's caller has disconnected. */
@@ -229,6 +232,11 @@ export const previewOf = (text: string): string => copyOfText(text.slice(0, PREV
 /** Empty if the request has no such header. */
 export const idempotencyHeaderOf = ({ headers: sent }: FetchRequest): string =>
   sent.find(([name]) => isIdempotencyHeader(name))?.[1] ?? '';
+
+export const withIdempotencyHeader = (request: FetchRequest, key: string): FetchRequest => ({
+  ...request,
+  headers: request.headers.map(([name, value]) => [name, isIdempotencyHeader(name) ? key : value]),
+});
 
 /** The parts of a request that appear in a trace. `idempotencyKey` is empty if the request has none. */
 export const tracedPartsOf = (request: FetchRequest) => ({

@@ -16,7 +16,7 @@ test('a stored mark distinguishes a repeated or abandoned request from one that 
       isMarkOfRepeat(mark),
     );
   });
-  expect(ofRepeats).toEqual(['moved', 'reused-key', 'after-doubt', 'unknown', 'open']);
+  expect(ofRepeats).toEqual(['moved', 'reused-key', 'replaced', 'after-doubt', 'unknown', 'open']);
 });
 
 test('a checkpoint marks the trace only for a mismatch that no later segment can clear', () => {

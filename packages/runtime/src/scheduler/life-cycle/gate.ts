@@ -32,7 +32,7 @@ import {
   type Session,
   versionsToValidate,
 } from '@stormglass/core';
-import { LOCK_WARNING_MS, LOST_VALIDATIONS_WITH_REQUESTS_MAX } from '../../limits.ts';
+import { LOCK_WARNING_MS } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -43,13 +43,7 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import { checkStartLimits } from '../commit/start-notes.ts';
 import { scheduleOf } from '../state/attempt.ts';
 import { type ExternalEffect, keepsLocks, mayRestart } from '../state/external-effects.ts';
-import {
-  type Invocation,
-  isSentAgain,
-  judgeTermsOf,
-  lostWithRequests,
-  mayHaveSent,
-} from '../state/invocation.ts';
+import { type Invocation, isSentAgain, judgeTermsOf, mayHaveSent } from '../state/invocation.ts';
 import type { Answers } from './answers.ts';
 import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
 import { markedAnswer } from './request-marks.ts';
@@ -220,9 +214,8 @@ export class Gate {
   /**
    * Sends the run's answer, after any warnings have been added to its log. That can take a round trip to the
    * gateway, which knows which requests the attempts shared.
-   * @param isEarlier whether the answer comes from another try
    */
-  answer(invocation: Invocation, answer: InvocationAnswer, isEarlier: boolean): void {
+  answer(invocation: Invocation, answer: InvocationAnswer): void {
     const { ports, answers } = this.#options;
     const { id, request, attempt, externalEffects, contention } = invocation;
     const { failure } = answer;
@@ -231,11 +224,7 @@ export class Gate {
     const wantsSent = mayBeRetried(invocation, failure) && mayHaveSent(invocation);
     const wantsRequests = needsRequests(invocation, answer) && mayHaveSent(invocation);
     const judged = endToJudge(invocation, answer);
-    const isAsked =
-      wantsSent ||
-      wantsRequests ||
-      judged !== undefined ||
-      mayHaveAbandoned(invocation, failure, isEarlier);
+    const isAsked = wantsSent || wantsRequests || judged !== undefined;
     if (isAsked) this.#ending.set(id, [invocation, answer]);
     if (isAsked || externalEffects.usesGateway) {
       ports.transport.send(request.from, {
@@ -288,8 +277,6 @@ export class Gate {
           writtenBy: message.basis?.writtenBy,
           clocks: ask.clocks,
         });
-      if (isUnsafe && ask.key !== undefined)
-        onExternalEffect(invocation, { kind: 'keyed-request' });
       if (ask.type === 'chunk') {
         onExternalEffect(invocation, { kind: 'response' });
         this.#watchLocks(invocation, node);
@@ -390,25 +377,6 @@ export class Gate {
     }
     commits.replyToFlush(message, undefined);
   }
-}
-
-/** Whether the run's trace ends here and an earlier attempt may have sent an unsafe request. */
-function mayHaveAbandoned(
-  invocation: Invocation,
-  failure: Failure | undefined,
-  isEarlier: boolean,
-): boolean {
-  const { request, attempt, externalEffects } = invocation;
-  if (!request.trace) return false;
-  // The saved requests do not count as abandoned if the answer comes from the try that sent them.
-  const hasLeftSome = request.hasResponses === true && !isEarlier;
-  if (!hasLeftSome && (externalEffects.senders ?? request.earlier?.lostValidations) === undefined)
-    return false;
-  const isGivenUp = (lostWithRequests(invocation) ?? 0) >= LOST_VALIDATIONS_WITH_REQUESTS_MAX;
-  if (isSentAgain(invocation, failure) && !isGivenUp) return false;
-  // An accepted run may have run on another machine before, in which case its attempt numbers start at 1
-  // again.
-  return attempt.number > 1 || request.isAccepted === true;
 }
 
 /**

@@ -997,7 +997,7 @@ export class Invocations {
     earlier: InvocationAnswer,
   ): void {
     this.#stop(invocation, participants);
-    this.#close(invocation, earlier, true);
+    this.#close(invocation, earlier);
   }
 
   /**
@@ -1164,8 +1164,7 @@ export class Invocations {
       );
   }
 
-  /** @param isEarlier whether the answer comes from another try */
-  #close(invocation: Invocation, answer: InvocationAnswer, isEarlier = false): void {
+  #close(invocation: Invocation, answer: InvocationAnswer): void {
     const { id } = invocation;
     this.#parts.watch.end(invocation);
     this.#parts.predictions.leave(invocation);
@@ -1178,7 +1177,7 @@ export class Invocations {
     this.#completed += 1;
     this.#endAttempt(invocation);
     const next = this.#turns.leave(invocation);
-    this.gate.answer(invocation, answer, isEarlier);
+    this.gate.answer(invocation, answer);
     this.#parts.rendezvous.check();
     this.queue.dispatch();
     for (const granted of next)

@@ -8,7 +8,7 @@ import type { Invocation } from '../state/invocation.ts';
 
 export type Warning = Extract<EmittedEvent, { kind: 'log' }>;
 
-export const quoted = (key: Key): string => JSON.stringify(localName(key));
+const quoted = (key: Key): string => JSON.stringify(localName(key));
 
 export const logLineOf = (
   { id, attempt, request, workers }: Invocation,

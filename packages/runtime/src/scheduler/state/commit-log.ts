@@ -37,6 +37,8 @@ export class CommitLog {
   #flushes: Map<string, Flush> | undefined;
   /** By node and key, the last write made durable. `many` once they no longer fit into one message. */
   #flushed: Map<NodeId, Map<Key, FlushedWrite>> | 'many' | undefined;
+  /** By key, the join of all that flushes have made durable since the last `cloud.commit()`. */
+  #durable: Map<Key, Capsule> | undefined;
   /** The keys of all flushes that were sent, however many. */
   #sentKeys: Set<Key> | undefined;
   /** The started runs whose outbox entries a flush has made durable, in any attempt. */
@@ -109,6 +111,7 @@ export class CommitLog {
     this.#latestCommit = { flush: id.flush, isDone: true };
     this.setFlush(id, { status: 'done', failure: undefined });
     this.#sentKeys = undefined;
+    this.#durable = undefined;
     this.#flushed = 'many';
   }
 
@@ -136,6 +139,12 @@ export class CommitLog {
     writes: ReadonlyMap<Key, Capsule>,
     writesPerPartMax: number | undefined,
   ): void {
+    this.#durable ??= new Map();
+    for (const [key, capsule] of writes) {
+      const before = this.#durable.get(key);
+      const joined = before === undefined ? capsule : joinCapsules(before, capsule);
+      this.#durable.set(key, 'mismatch' in joined ? capsule : joined);
+    }
     if (this.#flushed === 'many') return;
     this.#flushed ??= new Map();
     const ofNode = this.#flushed.get(node) ?? new Map<Key, FlushedWrite>();
@@ -158,9 +167,8 @@ export class CommitLog {
 
   /** The keys whose latest write no flush is known to have made durable. */
   unflushedOf({ writes }: Session): Key[] {
-    const durable = new Map(this.durableWrites());
     return [...writes].flatMap(([key, capsule]) => {
-      const flushed = durable.get(key);
+      const flushed = this.#durable?.get(key);
       return flushed?.kind === capsule.kind && joinCapsules(flushed, capsule) === flushed
         ? []
         : key;

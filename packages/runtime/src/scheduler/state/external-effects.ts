@@ -23,8 +23,6 @@ export interface ExternalEffects {
   readonly writers?: Map<Key, Map<string, number>>;
   /** The clock readings that led up to the unsafe requests. Changed in place, like `senders`. */
   readonly clocks?: CallClocks;
-  /** At least one of the unsafe requests had an idempotency key. */
-  readonly hasKeyedRequests?: true;
   /** A part of the response, or the flush before it, has left. */
   readonly hasResponded?: true;
   /** The run's latest `cloud.commit()`, as its provisional answer names it. */
@@ -34,7 +32,7 @@ export interface ExternalEffects {
 }
 
 export type ExternalEffect =
-  | { readonly kind: 'effect' | 'question' | 'keyed-request' | 'response' | 'cancellation' }
+  | { readonly kind: 'effect' | 'question' | 'response' | 'cancellation' }
   | { readonly kind: 'shield'; readonly path: string }
   | {
       readonly kind: 'request';
@@ -56,8 +54,6 @@ export function afterExternalEffect(
       return before.hasEffects ? before : { ...before, hasEffects: true };
     case 'question':
       return before.usesGateway ? before : { ...before, usesGateway: true };
-    case 'keyed-request':
-      return before.hasKeyedRequests ? before : { ...before, hasKeyedRequests: true };
     case 'response':
       return before.hasResponded ? before : { ...before, hasResponded: true };
     case 'shield':

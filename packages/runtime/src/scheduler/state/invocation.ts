@@ -9,6 +9,7 @@ import {
   hasChanges,
   type InvocationId,
   type Key,
+  localName,
   NO_DEPENDENCIES,
   type Session,
   type WorkerId,
@@ -91,18 +92,23 @@ export function lostWithRequests({
 export const mayHaveSent = ({ externalEffects, request }: Invocation): boolean =>
   externalEffects.senders !== undefined || request.hasResponses === true;
 
+/** The name in its space of the key whose conflict has restarted the run, if any. */
+export function conflictKeyOf({ contention, conflictKeys }: Invocation): string | undefined {
+  const { lost, sideBySideKey } = contention;
+  const lostKey = lost?.isPredicted === true ? undefined : lost?.key;
+  const key = lostKey ?? sideBySideKey ?? conflictKeys.values().next().value;
+  return key && localName(key);
+}
+
 /**
- * The repeat guard's settings for this run. `undefined` until this run or a predecessor has made a keyed
+ * The repeat guard's settings for this run. `undefined` until this run or a predecessor has made an unsafe
  * request.
  */
-export function judgeTermsOf({
-  request,
-  externalEffects,
-  plan,
-}: Invocation): JudgeTerms | undefined {
+export function judgeTermsOf(invocation: Invocation): JudgeTerms | undefined {
+  const { request, externalEffects, plan } = invocation;
   const { keyedRequests: earlier, tryNumber, onMismatch = plan.onMismatch } = request;
-  if ((externalEffects.hasKeyedRequests ?? earlier ?? tryNumber) === undefined) return undefined;
-  return { onMismatch, earlier, tryNumber };
+  if ((externalEffects.senders ?? earlier ?? tryNumber) === undefined) return undefined;
+  return { onMismatch, earlier, tryNumber, conflictKey: conflictKeyOf(invocation) };
 }
 
 /** Whether the server will resend the invocation, in which case this failure does not end the run. */
@@ -127,7 +133,8 @@ export function isReadOnlySegment(invocation: Invocation, session: Session): boo
     !attempt.commits.hasCommitted &&
     externalEffects.hasEffects === undefined &&
     !mayHaveSent(invocation) &&
-    // Checking keyed requests may flag the run as needing attention, which is saved ahead of the checkpoint.
+    // Checking earlier requests may flag the run as needing attention, which is saved ahead of the
+    // checkpoint.
     judgeTermsOf(invocation) === undefined
   );
 }

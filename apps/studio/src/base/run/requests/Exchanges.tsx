@@ -1,5 +1,4 @@
 /** The requests of one node, each as it was sent, beside its answer. */
-import { becameGetText } from '@stormglass/core';
 import { useBackend } from '../../backend/backend.ts';
 import { runStoreOf, useRun } from '../../backend/run-store.ts';
 import type { Row } from '../../blocks/parts.ts';
@@ -31,7 +30,6 @@ function Answer({ fetch }: { readonly fetch: Fetch }) {
     isBase64Encoded,
     error,
     redirectedTo,
-    becameGetAt,
   } = (typeof found === 'object' && found) || {};
   const pairs = Object.entries(headers).flatMap(([name, values]) =>
     [values].flat().map((value): [string, string] => [name, value]),
@@ -47,13 +45,7 @@ function Answer({ fetch }: { readonly fetch: Fetch }) {
       {typeof found === 'object' && body === '' && error === undefined && <p>It has no body.</p>}
       {!isPlain && <p>{error?.message ?? fetchExplanation(fetch)}</p>}
       {typeof found === 'string' && fetch.status !== undefined && <p>{found}</p>}
-      {redirectedTo !== undefined && (
-        <p>
-          {becameGetAt === undefined
-            ? `It came from ${redirectedTo}, after a redirect.`
-            : becameGetText(becameGetAt, redirectedTo)}
-        </p>
-      )}
+      {redirectedTo !== undefined && <p>It came from {redirectedTo}, after a redirect.</p>}
       {pairs.length > 0 && (
         <details>
           <summary>Headers</summary>

@@ -15,6 +15,7 @@ export class NotedSources implements Repeatable {
   }
 
   readonly randomKey = (): string => this.#key;
+  readonly uuidTag = (): string => '0badc0de';
   readonly earlierClock = (): EarlierClock | undefined => this.#earlier;
 
   readonly noteDrawn = (): void => {
