@@ -11,7 +11,7 @@ export class ApiDriver extends ApiSteps {
 
   /** @param space applies to the steps, not to `http` */
   constructor(url: string, space?: string) {
-    super(sdk.createClient({ url, space }));
+    super(sdk.readingReferences(sdk.createClient({ url, space })));
     this.url = url;
     this.http = new RawHttp(url);
     this.#barrier = new Barrier((path) => this.http.get(path), space);

@@ -268,3 +268,4 @@ export {
   putLesson,
   putSolution,
 } from './routes/lessons.ts';
+export { readingReferences, withReferences } from './references.ts';

@@ -81,7 +81,12 @@ export {
   identifyRequest,
   isFact,
   keyReused,
+  CONTENT_PART,
   DELIVERY_PART,
+  hasDeclaredId,
+  hasOtherContent,
+  OF_DECLARED_ID,
+  responseStatusOf,
   READER_PART,
 } from './idempotency/request-identity.ts';
 export {
@@ -393,3 +398,6 @@ export {
   type ClockReadings,
 } from './protocol/values/clock-readings.ts';
 export { taggedDigits } from './protocol/values/drawn-uuids.ts';
+export { answeredIn, lostWorkIn } from './gateway/judge/receipts.ts';
+export { idOfRequest } from './gateway/judge/earlier-request.ts';
+export { textOfKeyedRequests } from './protocol/values/keyed-requests.ts';

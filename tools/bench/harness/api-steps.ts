@@ -4,7 +4,7 @@
  */
 import * as sdk from '@stormglass/client';
 
-export type InvokeOptions = Omit<sdk.DagInvocationBody, 'arguments'>;
+export type InvokeOptions = Omit<sdk.DagInvocationBody, 'arguments' | 'references'>;
 export type FunctionOptions = Omit<sdk.FunctionBody, 'source'>;
 type DagArguments = sdk.DagInvocationBody['arguments'];
 type FunctionArguments = sdk.FunctionInvocationBody['arguments'];
@@ -29,22 +29,28 @@ export class ApiSteps {
   }
 
   invokeDag(name: string, args?: DagArguments, options?: InvokeOptions) {
-    return sdk.unwrap(sdk.invokeDag(this.client, name, { arguments: args, ...options }));
+    return sdk.unwrap(
+      sdk.invokeDag(sdk.readingReferences(this.client), name, { arguments: args, ...options }),
+    );
   }
 
   invokeFunction(name: string, args?: FunctionArguments, options?: InvokeOptions) {
-    return sdk.unwrap(sdk.invokeFunction(this.client, name, { arguments: args, ...options }));
+    return sdk.unwrap(
+      sdk.invokeFunction(sdk.readingReferences(this.client), name, { arguments: args, ...options }),
+    );
   }
 
   /** Resolves to the invocation's id without waiting for its end. */
   async startDag(name: string, args?: DagArguments, options?: InvokeOptions) {
     const body = { arguments: args, ...options };
-    return (await sdk.unwrap(sdk.startDag(this.client, name, body))).invocation;
+    return (await sdk.unwrap(sdk.startDag(sdk.readingReferences(this.client), name, body)))
+      .invocation;
   }
 
   async startFunction(name: string, args?: FunctionArguments, options?: InvokeOptions) {
     const body = { arguments: args, ...options };
-    return (await sdk.unwrap(sdk.startFunction(this.client, name, body))).invocation;
+    return (await sdk.unwrap(sdk.startFunction(sdk.readingReferences(this.client), name, body)))
+      .invocation;
   }
 
   /** The invocation's status when it has ended, or after `waitMs`. */

@@ -24,8 +24,9 @@ import { uploadBlobs } from './blobs.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
 import { checkEnvironment } from './environments.mjs';
 import { folderIdOf } from '../folder/project-name.mjs';
-import { isExclusive, projectOf } from '../folder/settings.mjs';
+import { hostsOf, isExclusive, projectOf } from '../folder/settings.mjs';
 import { withFields } from '../base/user-text.mjs';
+import { remarksOnHosts } from './hosts.mjs';
 
 const POLL_MS = 100;
 /** An editor saves in several steps, and git changes many files. */
@@ -220,8 +221,11 @@ const withoutSuspended = (answer) => ({
 async function deployOnce(call, reader, earlierRemarks) {
   const { options } = call;
   const bundle = await readBundle(call, reader);
-  const ofEnvironment = checkEnvironment(call, reader);
   bundle.checkDeclarations({ withPackages: true });
+  const ofEnvironment = [
+    ...checkEnvironment(call, reader),
+    ...(await remarksOnHosts(call, hostsOf(reader))),
+  ];
   for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
   await tellOfNewData(call, bundle);
   await sendBlobs(call, bundle);

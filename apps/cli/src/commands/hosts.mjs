@@ -30,6 +30,23 @@ function spellingOf(given) {
   return wildcard + new URL(`http://${host}`).hostname.replace(/\.$/u, '') + port;
 }
 
+/**
+ * A sentence for each of these hosts that the server does not allow.
+ *
+ * @param {CommandCall} call
+ * @param {readonly string[]} declared
+ */
+export async function remarksOnHosts({ server }, declared) {
+  if (declared.length === 0) return [];
+  const listed = hostsIn(await server.send('GET', PATH));
+  const isListed = (/** @type {string} */ host) =>
+    listed.some((one) => one === host || (one.startsWith('*') && host.endsWith(one.slice(1))));
+  return declared
+    .map(spellingOf)
+    .filter((host) => !isListed(host))
+    .map((host) => `The host ${host} is not allowed. Use \`stormglass host add ${host}\`.`);
+}
+
 /** @param {CommandCall} call */
 export async function addHosts({ server, operands, options }) {
   const listed = await server.send('GET', PATH);

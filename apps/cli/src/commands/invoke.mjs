@@ -7,16 +7,37 @@ import { parseJsonObject, readJsonArgument, withFields } from '../base/user-text
 
 const BY_NODE = 'A DAG takes its arguments by node: {"NODE": {"PARAMETER": value}}.';
 
+/**
+ * Moves each `{"$ref": key}` to `references`. Whoever runs the command has typed it.
+ *
+ * @param {string} kind
+ * @param {string} args JSON text
+ * @param {unknown} consistency
+ */
+function bodyOf(kind, args, consistency) {
+  /** @type {Record<string, any>} */
+  const references = {};
+  const all = JSON.parse(args);
+  for (const [node, values] of kind === 'dag' ? Object.entries(all) : [['', all]])
+    for (const [name, value] of Object.entries(values ?? {})) {
+      if (typeof value?.$ref !== 'string' || Object.keys(value).length > 1) continue;
+      (kind === 'dag' ? (references[node] ??= {}) : references)[name] = value.$ref;
+      delete values[name];
+    }
+  return Object.keys(references).length === 0
+    ? withFields(`{"arguments":${args}}`, { consistency })
+    : JSON.stringify({ arguments: all, references, consistency });
+}
+
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function invoke({ server, operands: [name = '', json = '{}'], options }) {
   const args = await readJsonArgument(json, parseJsonObject);
-  const body = withFields(`{"arguments":${args}}`, { consistency: options.consistency });
   const headers = options.async ? { prefer: 'respond-async' } : {};
   const [text] = await withTargets(
     name,
     ({ kind, path }) =>
       server
-        .send('POST', `${path}/invocations`, body, headers)
+        .send('POST', `${path}/invocations`, bodyOf(kind, args, options.consistency), headers)
         .catch(async (/** @type {unknown} */ error) => {
           // The server checks the body before the name, and a function's arguments do not fit a DAG's body.
           const { problem } = failureOf(error);

@@ -17,6 +17,7 @@ const FIELDS = [
   'exclusive',
   'consistency',
   'functions',
+  'hosts',
   'env',
   'environments',
   '$schema',
@@ -86,6 +87,19 @@ export function readSettings(reader, file = SETTINGS_FILE) {
     throw unreadable(detail, reader.placeOf(file, [...path, 'url']));
   });
   return { functions, env: reader.objectAt(file, ['env']), environments };
+}
+
+/**
+ * The hosts that the folder's functions call.
+ *
+ * @param {FolderReader} reader
+ * @returns {string[]}
+ */
+export function hostsOf(reader) {
+  const { hosts = [] } = reader.object(SETTINGS_FILE);
+  if (Array.isArray(hosts) && hosts.every((host) => typeof host === 'string')) return hosts;
+  const detail = '"hosts" takes a list of hosts, such as ["api.pay.example"].';
+  throw unreadable(detail, reader.placeOf(SETTINGS_FILE, ['hosts']));
 }
 
 /**

@@ -125,7 +125,7 @@ test('without a trace, a copy from main takes only the keys that its sources and
   for (const key of ['room/ann', 'who', 'private'])
     await send('PUT', `/keys/${key}`, { value: 'ann' });
   await send('POST', '/dags/hotel/invocations', {
-    arguments: { desk: { who: { $ref: 'who' } } },
+    references: { desk: { who: 'who' } },
     trace: 'off',
   });
   await send('POST', '/spaces/class/copies', { from: { ...from, space: 'main' }, data: true });

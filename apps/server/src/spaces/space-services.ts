@@ -27,7 +27,7 @@ import {
   TrafficReader,
 } from '@stormglass/history';
 import { Masking, OutboundHosts, Secrets } from '@stormglass/outbound';
-import type { Timers } from '@stormglass/runtime';
+import { speaks, type Timers } from '@stormglass/runtime';
 import type { FunctionAnalyzer } from '../adapters/functions/function-analyzer.ts';
 import { makeFunctionDrafter } from '../adapters/functions/function-drafter.ts';
 import { checkBlobsExist } from '../adapters/functions/missing-blob.ts';
@@ -164,7 +164,9 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
   });
   const outboundHosts = new OutboundHosts(cluster);
   const secrets = new Secrets(cluster, deps.cipher);
-  const masking = new Masking(secrets, nowMs);
+  const masking = new Masking(secrets, nowMs, () =>
+    speaks('sealed-credentials', cluster.machines.view().protocol),
+  );
   let opened: Promise<void> | undefined;
   const { onEvent, ofMachine, ofController, stopSchedules, ...control } = makeSpaceControl({
     ...deps,

@@ -132,7 +132,7 @@ test('an argument may be read from a key, and the result written to one', async 
   await using server = await makeTestApp();
   await server.registerComposition();
   await server.send('PUT', '/api/v1/keys/start', { value: 2 });
-  const body = { arguments: { inc: { x: { $ref: 'start' } } }, store: 'end' };
+  const body = { references: { inc: { x: 'start' } }, store: 'end' };
   const answer = await server.send('POST', '/api/v1/dags/composition/invocations', body);
   expect(answer.json().result).toBe(9);
   expect((await server.send('GET', '/api/v1/keys/end')).json().value).toBe(9);

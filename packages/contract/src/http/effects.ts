@@ -95,6 +95,11 @@ export const invocationEffects = z.object({
       node: z.string().optional(),
     }),
   ),
+  /**
+   * For a run that has sent a request and needs attention: the keys that it has read, and that another run
+   * has written since it started. Each has its newest such write.
+   */
+  writtenSince: z.array(z.object({ key: z.string(), invocation: z.string() })).optional(),
   /** By this run and the earlier ones of its family, in the order of the commits. */
   committed: z.array(writeEffect),
   /** This run's writes that nobody has seen or will see: the last one of each key. */

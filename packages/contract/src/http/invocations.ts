@@ -75,9 +75,11 @@ const hold = z.strictObject({
 });
 export type HoldOptions = z.infer<typeof hold>;
 
-/** Node → parameter → value. A value `{"$ref": key}` is read from the store. */
+/** Node → parameter → value. */
 export const dagInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.record(z.string(), z.unknown())).default({}),
+  /** Node → parameter → the key whose value it gets. */
+  references: z.record(z.string(), z.record(z.string(), z.string())).optional(),
   ...options,
   draft: dagDraft.optional(),
   /** Path → result. These calls are not made. */
@@ -105,6 +107,8 @@ export const concurrentInvocations = z.object({
 /** Parameter → value. */
 export const functionInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.unknown()).default({}),
+  /** Parameter → the key whose value it gets. */
+  references: z.record(z.string(), z.string()).optional(),
   ...options,
   draft: functionDraft.optional(),
   /** Retries the family of a failed accepted run. */
@@ -189,6 +193,8 @@ export const invocationStatus = z.object({
   retriedBy: z.string().optional(),
   /** The run with the same idempotency key that has done the work of this failed one. */
   supersededBy: z.string().optional(),
+  /** The API key that has made the request, with the name that it had then. */
+  apiKey: z.object({ id: z.string(), name: z.string() }).optional(),
   /** The run has failed at an endpoint with an idempotency key, so a redelivery supersedes it. */
   mayBeSuperseded: z.boolean().optional(),
   /** The run of `onFailure` that the end of this one has started. */
@@ -276,7 +282,7 @@ export const invocationStatus = z.object({
   needsPerson: z
     .array(
       z.object({
-        /** `repeated-request` or `missed-resume`. */
+        /** `repeated-request`, `missed-resume` or `lost-work`. */
         type: z.string(),
         message: z.string(),
         node: z.string(),
@@ -422,6 +428,7 @@ const traceHead = invocationStatus.pick({
   retryOf: true,
   retriedBy: true,
   supersededBy: true,
+  apiKey: true,
   mayBeSuperseded: true,
   handledBy: true,
   handles: true,

@@ -25,6 +25,7 @@ import { keySourceOf, type RunRecord } from '../protocol/run-record.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { KeyedAccount } from '../runs/keyed-account.ts';
+import { withCredentials } from './rerun.ts';
 
 interface Dependencies {
   readonly cluster: Pick<ControlCluster, 'client' | 'space'>;
@@ -77,7 +78,8 @@ export async function cancelFailed(
   caller: InvocationId | undefined,
 ): Promise<Failure | undefined> {
   const { table, store, handlers, concerns } = invocations.accepted;
-  const [run, past] = [await runs.find(id), await runs.findPast(id)];
+  const [run, found] = [await runs.find(id), await runs.findPast(id)];
+  const past = found && withCredentials(found, invocations.masking.unseal);
   const settled: Failure = { type: 'already-handled', detail: 'It has been retried or handled.' };
   if (run === undefined || past === null || !isUnsettled(run)) return settled;
   const onFailure = onFailureOf(catalog, run, past);

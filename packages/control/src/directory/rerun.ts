@@ -8,6 +8,7 @@ import {
   type Failure,
   isNestedPath,
   isProblemType,
+  maskSealed,
   type NodeId,
   nodePathOf,
   type Result,
@@ -20,6 +21,7 @@ import {
   type GivenOutcomes,
   isSafeRequest,
   joinKeyedRequests,
+  maskKeyedRequests,
   parseKeptGiven,
   UNKNOWN_KEYED_REQUESTS,
   withDryRunRequests,
@@ -29,6 +31,7 @@ import * as z from 'zod';
 import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { hasRunFailed, NOT_KEPT, type RunRecord, nominalStartOf } from '../protocol/run-record.ts';
+import { mapGiven } from '../runs/waiting-record.ts';
 
 type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
@@ -249,6 +252,19 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
       errorFlags.safeParse(jsonOrNothing(run.output.join(''))).data),
   };
 }
+
+/** @param change opens or masks the credentials that the history has sealed */
+export const withCredentials = (past: PastRun, change: (text: string) => string): PastRun => ({
+  ...past,
+  arguments: change(past.arguments),
+  given: past.given && mapGiven(past.given, change),
+  requestLog: past.requestLog && change(past.requestLog),
+  keyedRequests:
+    past.keyedRequests &&
+    (change === maskSealed
+      ? maskKeyedRequests(past.keyedRequests, change, true)
+      : change(past.keyedRequests)),
+});
 
 const notKept = (node: NodeId | undefined, what: string): Failure => ({
   type: 'result-not-kept',

@@ -19,7 +19,7 @@ import {
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
 import { unlessAborted, within } from '../ports/within.ts';
-import { decodeDeliveryKey } from '../protocol/delivery-key.ts';
+import { decodeDeliveryKey, hasTakenEvent } from '../protocol/delivery-key.ts';
 import { hasRunEnded } from '../protocol/run-record.ts';
 import { RETRY_RUN, type RetryAnswer, type RetryRequest } from '../protocol/run-topics.ts';
 import { type BoundRequest, withFreshSession } from '../runs/bound-request.ts';
@@ -27,7 +27,6 @@ import type { InvocationService, SubmitOptions } from '../runs/invocation-servic
 import { retryIdOf } from '../runs/retry-links.ts';
 import { sleep } from '../service/repeat.ts';
 import type { RunDirectory } from './run-directory.ts';
-import { hasTakenEvent } from './supersessions.ts';
 
 interface RetriesDependencies {
   readonly cluster: ControlCluster;
@@ -137,7 +136,8 @@ export class Retries {
     const isRepeat =
       family[0] !== newest ||
       (identity && (await cluster.gateway.recall(identity.key))) !== undefined;
-    if (isRepeat) return this.#startWithOwnKey(newest, retry, caller);
+    if (isRepeat || (await runs.supersessions.isTakenByOther(deliveryKey)))
+      return this.#startWithOwnKey(newest, retry, caller);
     const superseded = await runs.supersessions.find(newest, deliveryKey);
     if (superseded !== undefined) return fail(supersededBy(superseded.by));
     return this.#startWithDeliveryKey(newest, retry, deliveryKey, caller);

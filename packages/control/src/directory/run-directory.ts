@@ -51,6 +51,7 @@ import { RunActors } from './run-actors.ts';
 import { RunGroups } from './run-groups.ts';
 import { candidatesAmong, newestOfEachProgram, SuspendedSearch } from './unfinished-runs.ts';
 import { SendingDryRuns } from './sending-dry-runs.ts';
+import { Settlements } from './settlements.ts';
 import { Supersessions } from './supersessions.ts';
 
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
@@ -85,6 +86,7 @@ export class RunDirectory {
   readonly actors: RunActors;
   readonly sendingDryRuns: SendingDryRuns;
   readonly supersessions: Supersessions;
+  readonly settlements: Settlements;
   readonly retryRequests: RetryRequests;
   readonly #dismissals: RunSideRecords<true>;
   readonly #inTurn = oneAtATime();
@@ -113,9 +115,12 @@ export class RunDirectory {
     this.sendingDryRuns = new SendingDryRuns(cluster.ports, side, whileKnown);
     const findRecord = (id: InvocationId) => this.#findRecord(id);
     this.supersessions = new Supersessions({ cluster, invocations, findRecord }, whileKnown);
+    const { supersessions } = this;
+    this.settlements = new Settlements({ cluster, invocations, supersessions }, whileKnown);
     this.retryRequests = new RetryRequests(cluster.ports, side, whileKnown);
     this.groups = new RunGroups({
-      supersessions: this.supersessions,
+      supersessions,
+      whenSettled: () => this.settlements.whenDone(),
       ...{ history, turns, find },
       store: invocations.accepted.store,
       onEnd: (id, listener) => this.onEnd(id, listener),
@@ -196,8 +201,12 @@ export class RunDirectory {
   }
 
   /** Cancels a run that has failed, and starts its handler. Resolves with the reason if it cannot. */
-  cancelFailed(id: InvocationId, caller?: InvocationId): Promise<Failure | undefined> {
-    return cancelFailed({ ...this.#deps, runs: this }, id, caller);
+  async cancelFailed(id: InvocationId, caller?: InvocationId): Promise<Failure | undefined> {
+    const refusal = await cancelFailed({ ...this.#deps, runs: this }, id, caller);
+    const { related } = (refusal === undefined ? await this.find(id) : undefined) ?? {};
+    if (related?.handledBy !== undefined)
+      this.#deps.invocations.inherited?.clear(related.deliveryKey);
+    return refusal;
   }
 
   /**
@@ -250,6 +259,7 @@ export class RunDirectory {
     const { invocations, remote } = this.#deps;
     const { table, store, concerns } = invocations.accepted;
     invocations.release(ids);
+    invocations.inherited?.forget(ids);
     remote?.forget(ids);
     // Remove an accepted run's record under the run's lock, without waiting for its concerns to be saved.
     for (const id of ids) if (table.isBusy(id)) await table.send(id, { type: 'forgotten' });

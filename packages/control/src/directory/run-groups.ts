@@ -43,6 +43,8 @@ interface RunGroupsDependencies extends RunFinder {
   readonly dismissals: RunSideRecords<true>;
   readonly concerns: Concerns;
   readonly supersessions: Supersessions;
+  /** Resolves when the responses that runs have committed so far have settled their entries. */
+  readonly whenSettled: () => Promise<void>;
   readonly turns: ControlPorts['turns'];
   /** The failed runs that the history may lack. */
   readonly recentFailures: () => Promise<readonly RunRecord[]>;
@@ -181,6 +183,7 @@ export class RunGroups {
     visit: (run: Member) => void,
   ): Promise<Totals> {
     const { store, dismissals, turns } = this.#deps;
+    await this.#deps.whenSettled();
     const { runs, exact } = await this.#allFailed();
     const superseded = await this.#supersededAmong(runs.filter(({ group }) => isWanted(group)));
     const [asking, retried, cancelled, dismissed] = await Promise.all([
@@ -198,10 +201,16 @@ export class RunGroups {
       if (wanted.length > 0) totals.suspended += 1;
       for (const member of wanted) visit(member);
     }
+    // A redelivery takes over the work of the deliveries before it, like a retry.
+    const newest = new Map<string | undefined, number>();
+    for (const { deliveryKey: key, ordinal, needsNobody } of runs)
+      if (key !== undefined && !needsNobody)
+        newest.set(key, Math.max(newest.get(key) ?? 0, ordinal));
     for (const run of runs) {
       if (isSliceOver()) await turns.nextTurn();
       if (!isWanted(run.group) || cancelled.has(run.id)) continue;
-      if (superseded.has(run.id) && !retried.has(run.id)) continue;
+      const isReplaced = superseded.has(run.id) || run.ordinal < (newest.get(run.deliveryKey) ?? 0);
+      if (isReplaced && !retried.has(run.id)) continue;
       const state = retried.has(run.id)
         ? 'retried'
         : dismissed.has(run.id)

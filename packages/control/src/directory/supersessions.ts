@@ -6,19 +6,19 @@
 import { type InvocationId, segmentOfId } from '@stormglass/core';
 import {
   ANSWER_TTL_MS,
+  hasOtherContent,
   identityAfterTimeOut,
   ignoreRefusal,
   INCLUDING_EXPIRED,
   type InvocationAnswer,
   isNoteId,
   isOpenTimeOut,
-  isSuccessfulAnswer,
   keyAfterFailure,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { within } from '../ports/within.ts';
 import type { Supersession } from '../protocol/accepted-records.ts';
-import { decodeDeliveryKey } from '../protocol/delivery-key.ts';
+import { decodeDeliveryKey, hasTakenEvent } from '../protocol/delivery-key.ts';
 import { startedAtMsOf } from '../protocol/invocation-id.ts';
 import type { Member } from '../protocol/run-groups.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
@@ -36,13 +36,6 @@ interface SupersessionsDependencies {
 /** How long a reader waits for an unreachable storage node. */
 const LOOKUP_MS_MAX = 1_000;
 const LOOKUPS_PER_BATCH = 200;
-
-/**
- * Whether the run that gave this answer has handled its event, or has committed part of the work and is
- * therefore responsible for the rest.
- */
-export const hasTakenEvent = (answer: InvocationAnswer): boolean =>
-  (answer.checkpoint ?? answer.commit) !== undefined || isSuccessfulAnswer(answer);
 
 export class Supersessions {
   readonly links: RunSideRecords<Supersession>;
@@ -62,8 +55,8 @@ export class Supersessions {
   async forDisplay(run: RunRecord): Promise<Supersession | undefined> {
     const { id, related: { deliveryKey } = {}, retriedBy } = run;
     const { accepted, scope } = this.#deps.invocations;
-    if (deliveryKey === undefined || !accepted.isLeading) return undefined;
-    const found = retriedBy === undefined ? this.find(id, deliveryKey) : this.links.get(id);
+    if (!accepted.isLeading) return undefined;
+    const found = this.find(id, retriedBy === undefined ? deliveryKey : undefined);
     return within(scope.timers, LOOKUP_MS_MAX, found.catch(ignoreRefusal));
   }
 
@@ -89,8 +82,9 @@ export class Supersessions {
   /**
    * Finds what superseded a failed run, and saves the link if it is new. Rejects if a record cannot be read.
    */
-  async find(id: InvocationId, deliveryKey: string): Promise<Supersession | undefined> {
+  async find(id: InvocationId, deliveryKey: string | undefined): Promise<Supersession | undefined> {
     if ((await this.links.ids()).has(id)) return this.links.get(id);
+    if (deliveryKey === undefined || (await this.isTakenByOther(deliveryKey))) return undefined;
     for await (const answer of this.#recordedAnswers(deliveryKey)) {
       const found = hasTakenEvent(answer) ? await this.#supersessionBy(answer, id) : undefined;
       if (found === undefined) continue;
@@ -101,6 +95,15 @@ export class Supersessions {
       return found;
     }
     return undefined;
+  }
+
+  /** Whether a request with other content has used up the key. Its run has then done other work. */
+  async isTakenByOther(deliveryKey: string): Promise<boolean> {
+    const own = decodeDeliveryKey(deliveryKey);
+    const found = await this.#deps.cluster.gateway.recall(own.key, INCLUDING_EXPIRED);
+    return (
+      found !== undefined && hasTakenEvent(found.answer) && hasOtherContent(found.identity, own)
+    );
   }
 
   /** Whether the answer belongs to any run in the family that starts at `firstRun`. */

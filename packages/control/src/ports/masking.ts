@@ -1,5 +1,5 @@
 /**
- * Keeps the values of a space's secrets, and the credentials of its callers, out of the records of runs.
+ * Keeps the values of a space's secrets, and all credentials, out of the records of runs.
  */
 import type { LogEntry } from '@stormglass/contract';
 import type { Failure, InvocationId } from '@stormglass/core';
@@ -25,6 +25,9 @@ export interface RunMasking {
   readonly withPlaceholders: (args: ArgumentMap) => ArgumentMap;
   /** Starts hiding the run's `unrecorded` parts, until a while after `endRun`. */
   readonly beginRun: (id: InvocationId, unrecorded: Unrecorded) => void;
+  /** Like `beginRun`, for the credentials that the run meets. They are then hidden under any name. */
+  readonly noteArguments: (id: InvocationId, args: ArgumentMap) => void;
+  readonly noteText: (segment: InvocationId, text: string) => void;
   readonly endRun: (id: InvocationId) => void;
   readonly inArguments: (id: InvocationId, args: ArgumentMap) => ArgumentMap;
   /** Whether `inArguments` omits an entire value. */
@@ -39,6 +42,10 @@ export interface RunMasking {
   /**
    * Masks text reversibly, for saved text that a function needs intact after a restart. `unseal` restores it.
    */
-  readonly seal: (text: string) => string;
+  readonly seal: (text: string, parameter?: string) => string;
+  /** Like `seal`, also for the credentials that the run has met under other names. */
+  readonly sealIn: (id: InvocationId, json: string) => string;
+  /** Like `seal`, for text that is a credential as a whole. */
+  readonly sealCredential: (value: string) => string;
   readonly unseal: (sealed: string) => string;
 }

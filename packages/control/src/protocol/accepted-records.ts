@@ -126,8 +126,13 @@ export const relatedRuns = z.object({
    * `encodeDeliveryKey` writes it. The history keeps it only for a run that has failed or was cancelled.
    */
   deliveryKey: z.string().optional(),
-  /** With `stableKeys`: replaces the id of the family's first run in `cloud.invocation.key`. */
+  /**
+   * With `stableKeys`, or for a redelivery: replaces the id of the family's first run in
+   * `cloud.invocation.key`.
+   */
   keySource: z.string().optional(),
+  /** The id and the name of the API key that has made the request, with a space between them. */
+  apiKey: z.string().optional(),
 });
 export type RelatedRuns = z.infer<typeof relatedRuns>;
 
@@ -318,14 +323,14 @@ const concernFields = {
   isTold: z.boolean().optional(),
 };
 
-export const concernType = z.enum(['repeated-request', 'missed-resume']);
+export const concernType = z.enum(['repeated-request', 'missed-resume', 'lost-work']);
 
 /** A reason why a run needs attention, whatever its status. A run has at most one for each type and host. */
 export const concern = z.preprocess(
   migrateConcern,
   z.discriminatedUnion('type', [
     z.object({
-      type: z.literal('missed-resume'),
+      type: z.enum(['missed-resume', 'lost-work']),
       ...concernFields,
       host: z.undefined().optional(),
     }),
@@ -416,3 +421,25 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
     ]),
   ),
 });
+
+/** A record of a run's request that later runs inherit (responses/inherited-requests.ts). */
+export const inheritedRecord = z.object({
+  /** Absent for a request with `once`. */
+  deliveryKey: z.string().optional(),
+  keySource: z.string(),
+  nominalStartMs: z.number(),
+  /** When the run started, in milliseconds since 1970. */
+  atMs: z.number(),
+  record: storedResponse,
+});
+export type InheritedRecord = z.infer<typeof inheritedRecord>;
+
+/**
+ * The requests of a failed run on which a service may have acted, and whose responses no run has committed.
+ */
+export const openRequests = z.object({
+  ids: z.array(z.string()),
+  /** For an accepted run, which may have further work: a digest of its target and its arguments. */
+  work: z.string().optional(),
+});
+export type OpenRequests = z.infer<typeof openRequests>;

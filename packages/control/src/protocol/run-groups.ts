@@ -143,7 +143,7 @@ export const passesToRetry = (concern: Concern): boolean =>
  * that limit to delete the data of all other runs.
  */
 const keepsWholeRun = ({ status }: RunRecord, concern: Concern): boolean =>
-  concern.type === 'missed-resume' || (status === 'succeeded' && isMarkOfRepeat(concern));
+  concern.type !== 'repeated-request' || (status === 'succeeded' && isMarkOfRepeat(concern));
 
 export const memberOfConcern = (run: RunRecord, concern: Concern): Member => {
   const { type, host, node, message, cause, isDismissed } = concern;

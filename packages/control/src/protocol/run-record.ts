@@ -52,7 +52,9 @@ export interface RunRecord {
   readonly status: string;
   /** Milliseconds since 1970. */
   readonly startedAtMs: number;
-  /** `cloud.invocation.startedAt`, if that is a schedule's planned time or the start of a retry's first run. */
+  /**
+   * `cloud.invocation.startedAt`, if that is a schedule's planned time or the start of a retry's first run.
+   */
   readonly nominalStartMs?: number | undefined;
   /** 0 until the run ends. */
   readonly durationUs: number;
@@ -119,6 +121,7 @@ const NOMINAL_START_WORD = NAME_WORD + 1;
 const KEY_SOURCE_WORD = NOMINAL_START_WORD + 1;
 const DELIVERY_KEY_WORD = KEY_SOURCE_WORD + 1;
 const AWAITED_WORD = DELIVERY_KEY_WORD + 1;
+const API_KEY_WORD = AWAITED_WORD + 1;
 
 /** The optional words of the stored form, which most runs omit. */
 function optionalText({
@@ -142,6 +145,7 @@ function optionalText({
     related?.keySource,
     related?.deliveryKey && encodeURIComponent(related.deliveryKey),
     wasAwaited === undefined ? undefined : Number(wasAwaited),
+    related?.apiKey && encodeURIComponent(related.apiKey.toWellFormed()),
   ];
   const last = tail.slice(0, tail.findLastIndex((word) => word !== undefined) + 1);
   const times =
@@ -222,6 +226,7 @@ function relatedIn(words: readonly string[]): RelatedRuns | undefined {
     ...RELATIONS.map((name, at) => [name, words[FIRST_RELATION_WORD + at]]),
     ['keySource', words[KEY_SOURCE_WORD]],
     ['deliveryKey', decodeURIComponent(words[DELIVERY_KEY_WORD] ?? '')],
+    ['apiKey', decodeURIComponent(words[API_KEY_WORD] ?? '')],
   ].filter(([, value]) => value);
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }

@@ -292,6 +292,26 @@ export const ADD_CONCERN = topic({
   answer: z.literal(true).optional(),
 });
 
+const requestsOfRun = z.object({
+  id: z.string(),
+  /** A digest of the run's target and arguments. */
+  work: z.string(),
+  isAccepted: z.boolean(),
+  /**
+   * The ids of the requests whose responses the run has committed, and of those that its failure leaves open.
+   */
+  answered: z.array(z.string()),
+  open: z.array(z.string()),
+});
+export type RequestsOfRun = z.infer<typeof requestsOfRun>;
+
+/** To the controller, without an answer: what a synchronous run has found out about its requests. */
+export const SETTLE_REQUESTS = topic({
+  name: 'runs.settle-requests',
+  request: requestsOfRun,
+  answer: z.void(),
+});
+
 const assignment = z.object({
   invocation: z.string(),
   target: z.union([z.object({ dag: z.string() }), z.object({ function: z.string() })]),

@@ -20,7 +20,11 @@ export function asDelivery(
   hasStableKeys: boolean,
 ): BoundRequest {
   const deliveryKey = encodeDeliveryKey(identity);
-  if (!hasStableKeys) return { ...request, related: { deliveryKey } };
+  if (!hasStableKeys) return { ...request, related: { ...request.related, deliveryKey } };
   const keySource = keySourceFor(identity.key);
-  return { ...request, firstRun: keySource, related: { deliveryKey, keySource } };
+  return {
+    ...request,
+    firstRun: keySource,
+    related: { ...request.related, deliveryKey, keySource },
+  };
 }

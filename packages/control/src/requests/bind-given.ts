@@ -10,6 +10,8 @@ import {
   type Failure,
   FLOW_LIMITS,
   type FunctionDefinition,
+  MASKED,
+  maskSealed,
   nodeAtPath,
   type Result,
   succeed,
@@ -28,7 +30,7 @@ import { NOUNS } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
 import { checkMovedItems } from '../directory/moved-items.ts';
 import { dagOfFunction, dagOfTarget, fitRetry } from '../runs/renamed-nodes.ts';
-import { givenOfRerun, mocked } from '../directory/rerun.ts';
+import { givenOfRerun, mocked, withCredentials } from '../directory/rerun.ts';
 import { forgottenRetry, NO_CONTROLLER } from '../directory/retries.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import { hasRunFailed, keySourceOf } from '../protocol/run-record.ts';
@@ -37,6 +39,7 @@ import type { BoundRequest } from '../runs/bound-request.ts';
 import { isRecord, isReference, shown } from '../service/json-values.ts';
 import type { RequestServices } from './request-services.ts';
 import { type ResponseRules, responseRulesOf } from './response-rules.ts';
+import { REF_OF_DATA } from '../runs/invocation-record.ts';
 
 export interface TargetName {
   readonly kind: PastRun['kind'];
@@ -61,6 +64,8 @@ export interface BoundGiven {
   readonly unused: ArgumentMap;
   /** Node → parameter → value, as `readBody` makes it. */
   readonly arguments: unknown;
+  /** Whether it has inherited the arguments of a run that a trigger has started. */
+  readonly isOfTrigger: boolean;
   /** The level of the earlier run. */
   readonly consistency: ConsistencyLevel | undefined;
 }
@@ -76,6 +81,12 @@ interface RedundantRetry {
 
 const entriesOf = (value: unknown): [string, unknown][] =>
   typeof value === 'object' && value !== null ? Object.entries(value) : [];
+
+/** Stands for {@link REF_OF_DATA} while the arguments are parsed. */
+const MARKED_REF = String.raw`{"$ref\u0000":`;
+
+const textOf = (value: unknown): string =>
+  JSON.stringify(value).replaceAll(MARKED_REF, () => '{"$ref":');
 
 const TOO_LARGE: Failure = {
   type: 'value-too-large',
@@ -134,7 +145,8 @@ async function findPast(
     const detail = `"rerun" takes a run of a ${NOUNS[kind]}, but ${id} ran a ${NOUNS[past.kind]}.`;
     return fail({ type: 'invalid-request', detail });
   }
-  const byNode = past.function === undefined ? past : asRunOfDag(past, past.function.name);
+  const marked = { ...past, arguments: past.arguments.replaceAll(REF_OF_DATA, () => MARKED_REF) };
+  const byNode = past.function === undefined ? marked : asRunOfDag(marked, past.function.name);
   return succeed(isNoteId(id) ? await withChangedValues(cluster.gateway, byNode) : byNode);
 }
 
@@ -168,9 +180,7 @@ function unusedArgumentsOf(
   const unused: ArgumentMap = new Map();
   for (const [node, values] of entriesOf(JSON.parse(text || '{}'))) {
     if (!given.has(node) || dag.nodes.every(({ id }) => id !== node)) continue;
-    const texts = entriesOf(values).map(
-      ([name, one]) => [name, { value: JSON.stringify(one) }] as const,
-    );
+    const texts = entriesOf(values).map(([name, one]) => [name, { value: textOf(one) }] as const);
     unused.set(node, new Map(texts));
   }
   return unused;
@@ -195,7 +205,7 @@ function argumentsOf(
         const detail = `The history did not keep ${parameter} of ${node}. Add it to "arguments".`;
         return fail({ type: 'result-not-kept', node, parameter, detail });
       }
-      own.set(parameter, isReference(value) ? value : JSON.stringify(value));
+      own.set(parameter, isReference(value) ? value : textOf(value));
     }
     merged.set(node, own);
   }
@@ -356,15 +366,37 @@ function relatedOfRetry(
   };
 }
 
+/** Refuses a run that would act on a mask in place of a credential. */
+function checkMasks(args: unknown, given: GivenOutcomes, isTrusted: boolean): Failure | undefined {
+  const isMasked = (text: unknown): boolean =>
+    typeof text === 'string' && (isTrusted ? maskSealed(text) !== text : text.includes(MASKED));
+  const why = isTrusted
+    ? 'was encrypted with another SECRETS_KEY'
+    : 'only a retry without a draft gets back';
+  for (const [node, values] of entriesOf(args)) {
+    const [parameter] = entriesOf(values).find(([, value]) => isMasked(value)) ?? [];
+    const detail = `${parameter} of ${node} had a credential, which ${why}. Add it to "arguments".`;
+    if (parameter !== undefined) return { type: 'result-not-kept', node, parameter, detail };
+  }
+  const [node] =
+    [...given].find(([, one]) => one.status === 'returned' && isMasked(one.value)) ?? [];
+  const detail = `The result of ${node} had a credential, which ${why}. Run that node too.`;
+  return node === undefined ? undefined : { type: 'result-not-kept', node, detail };
+}
+
 function bindEarlier(
   context: RequestServices,
   target: InvocationTarget,
   request: GivenRequest,
-  { past, mocks, sent }: { past: Earlier | undefined; mocks: GivenOutcomes; sent: unknown },
+  { past: sealed, mocks, sent }: { past: Earlier | undefined; mocks: GivenOutcomes; sent: unknown },
 ): Result<BoundGiven | RedundantRetry> {
   const { rerun, brought } = request;
   const dag = dagOfTarget(target);
   const isInFamily = joinsFamily(request);
+  // Only a retry of the published code gets credentials back, so that no draft can read a past password.
+  const isTrusted = isInFamily && brought === undefined;
+  const change = isTrusted ? context.invocations.masking.unseal : maskSealed;
+  const past = sealed && { ...withCredentials(sealed, change), id: sealed.id };
   const retried = isRetryBy(rerun) ? past : undefined;
   if (isInFamily && retried?.related?.retryOf !== undefined && !hasRunFailed(retried))
     return succeed({ newest: retried.id });
@@ -384,6 +416,8 @@ function bindEarlier(
   const args =
     earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given, mayHaveStandIns);
   if (!args.ok) return args;
+  const masked = past && request.isDryRun !== true && checkMasks(args.value, given, isTrusted);
+  if (masked) return fail(masked);
   const consistency = allLevels.find((level) => level === past?.consistency);
   return succeed({
     given,
@@ -399,6 +433,7 @@ function bindEarlier(
     warnings: retried?.cancellationPending === true ? [AGAINST_CANCELLATION] : undefined,
     unused: fitted === undefined ? new Map() : unusedArgumentsOf(fitted.value.past, dag, given),
     arguments: args.value,
+    isOfTrigger: past?.trigger !== undefined,
     consistency,
   });
 }

@@ -20,6 +20,7 @@ import {
 import type { Catalog } from '../catalog/catalog.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import type { BoundRequest } from '../runs/bound-request.ts';
+import { isRecord } from '../service/json-values.ts';
 import type { BoundGiven } from './bind-given.ts';
 import { levelOfRun } from '../catalog/level-of-run.ts';
 
@@ -48,6 +49,19 @@ function rawArguments(body: unknown): unknown {
     ? body.arguments
     : undefined;
 }
+
+const memberOf = (value: unknown, name: string): unknown =>
+  isRecord(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+
+/** Leaves out the values that a rerun has inherited, such as the form that a trigger has fixed. */
+const sentAmong = <Value>(
+  values: Map<string, Value>,
+  sent: unknown,
+  given: BoundGiven | undefined,
+) =>
+  given?.isOfTrigger === true
+    ? new Map([...values].filter(([name]) => memberOf(sent, name) !== undefined))
+    : values;
 
 const requestOf = (
   target: InvocationTarget,
@@ -92,7 +106,8 @@ const bindDag: Bind = (catalog, name, rawBody, options, brought, given) => {
   if (!bound.ok) return bound;
   // Whoever may bring a draft could also put any form into it.
   for (const [node, values] of brought === undefined ? bound.value : []) {
-    const refusal = checkBlockForm(node, values, () => {
+    const sent = sentAmong(values, memberOf(rawArguments(rawBody), node), given);
+    const refusal = checkBlockForm(node, sent, () => {
       const plan = planDag(dag, find.function, find.dag);
       return plan.ok ? plan.value.get(node) : undefined;
     });
@@ -126,7 +141,8 @@ const bindFunction: Bind = (catalog, name, rawBody, options, brought, given) => 
   );
   if (!bound.ok) return bound;
   const values = brought === undefined ? bound.value.get(definition.name) : undefined;
-  const refusal = values && checkBlockForm(name, values, () => plannedFunction(definition));
+  const sent = values && sentAmong(values, rawArguments(rawBody), given);
+  const refusal = sent && checkBlockForm(name, sent, () => plannedFunction(definition));
   if (refusal !== undefined) return fail(refusal);
   const target = { kind: 'function', name: definition.name } as const;
   const level = levelOfRun(find, target, options.consistency ?? given?.consistency);

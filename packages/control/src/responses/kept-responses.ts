@@ -11,7 +11,7 @@ import type { ControlPorts } from '../ports/ports.ts';
 import type { RunRecorder } from '../ports/run-history.ts';
 import type { SegmentFacts } from '../ports/segment-facts.ts';
 import { storedResponse } from '../protocol/accepted-records.ts';
-import type { Failure, InvocationId } from '@stormglass/core';
+import { type Failure, type InvocationId, isCredentialName } from '@stormglass/core';
 import {
   type CallClocks,
   type Codec,
@@ -30,6 +30,7 @@ import {
 import { ReplacedBudget } from '../log/replaced-budget.ts';
 import { BUG } from '../runs/invocation-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import type { InheritedRequests } from './inherited-requests.ts';
 import { KeyedRecords } from './keyed-records.ts';
 import { archivedRequestText } from './request-record.ts';
 import { AnsweredClocks } from './answered-clocks.ts';
@@ -50,7 +51,11 @@ const changeKeyed = ({ attempt, request }: Keyed, change: (text: string) => stri
   },
 });
 
-function changeTexts(given: ResponseRecord, change: (text: string) => string): ResponseRecord {
+export function changeTexts(
+  given: ResponseRecord,
+  change: (text: string) => string,
+  changeCredential = change,
+): ResponseRecord {
   const { outcome, unsafe, intent, returned } = given;
   const record = {
     ...given,
@@ -71,7 +76,10 @@ function changeTexts(given: ResponseRecord, change: (text: string) => string): R
     ...outcome,
     statusText: change(outcome.statusText),
     url: change(outcome.url),
-    headers: outcome.headers.map(([name, value]) => [name, change(value)]),
+    headers: outcome.headers.map(([name, value]) => [
+      name,
+      (isCredentialName(name, 'header') ? changeCredential : change)(value),
+    ]),
     body: change(outcome.body),
   };
   return { ...record, outcome: changed };
@@ -123,6 +131,7 @@ interface KeptResponsesDependencies {
   /** Whether the invocation is accepted and has not ended. */
   readonly isDurable: (id: InvocationId) => boolean;
   readonly loadParts: ResponseKeeper['loadParts'];
+  readonly inherited?: Pick<InheritedRequests, 'entriesOf'>;
   readonly onBug: (error: unknown) => void;
 }
 
@@ -210,9 +219,9 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   async read(id: InvocationId): Promise<readonly ResponseRecord[]> {
     if (!this.has(id)) return [];
     const stored = await this.#deps.store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
-    const { unseal, readable } = this.#deps.masking;
+    const { unseal } = this.#deps.masking;
     const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
-    return readable === undefined ? records : records.map((record) => changeTexts(record, unseal));
+    return records.map((record) => changeTexts(record, unseal));
   }
 
   /**
@@ -224,16 +233,21 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   }
 
   async saveIntent(id: InvocationId, record: ResponseRecord): Promise<Failure | undefined> {
-    const { store, isDurable, masking, onBug } = this.#deps;
-    if (!isDurable(id)) return undefined;
+    const { store, isDurable, masking, inherited, onBug } = this.#deps;
+    const seal = (one: ResponseRecord): ResponseRecord =>
+      changeTexts(one, masking.seal, masking.sealCredential);
     const key = `${PREFIX}${id}/${record.key}`;
-    const bytes = this.#codec.encode(changeTexts(record, masking.seal));
-    const refusal = store.reserve?.(bytes.length);
+    const own = isDurable(id) ? [{ key, bytes: this.#codec.encode(seal(record)) }] : [];
+    const entries = [...own, ...(inherited?.entriesOf(id, record, seal) ?? [])];
+    if (entries.length === 0) return undefined;
+    const refusal = store.reserve?.(entries.reduce((sum, { bytes }) => sum + bytes.length, 0));
     if (refusal !== undefined) return refusal;
-    this.#note(id, key);
-    this.#noteFacts(id, [record]);
+    if (own.length > 0) {
+      this.#note(id, key);
+      this.#noteFacts(id, [record]);
+    }
     return store
-      .save([{ key, bytes }])
+      .save(entries)
       .then(() => undefined, failureOfRefusal)
       .catch((error: unknown) => {
         onBug(error);
@@ -250,12 +264,15 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   }
 
   archive(id: InvocationId, ordinal: number, outcome: FetchOutcome, digest?: string): void {
+    if (outcome.type === 'response') this.#deps.masking.noteText(id, outcome.body);
     const text = this.#deps.history && archivedText(outcome, this.#budget, digest);
     if (text !== undefined) this.archiveText(id, ordinal, text);
   }
 
   archiveText(id: InvocationId, ordinal: number, text: string): void {
-    this.#deps.history?.addResponse(id, ordinal, this.#deps.masking.inJson(id, text));
+    const { history, masking } = this.#deps;
+    masking.noteText(id, text);
+    history?.addResponse(id, ordinal, masking.inJson(id, text));
   }
 
   archiveRequest(id: InvocationId, name: string, request: FetchRequest): void {

@@ -65,6 +65,8 @@ export function serveResponses(
 export class RemoteResponses implements ResponseKeeper {
   readonly #machines: Machines;
   readonly #assigned: AssignedRuns;
+  /** Has the records of this machine's synchronous calls, if later runs inherit them. */
+  readonly #local: Pick<KeptResponses, 'saveIntent'>;
   readonly #masking: RunMasking;
   readonly #onBug: (error: unknown) => void;
   readonly #scope: Scope;
@@ -76,7 +78,7 @@ export class RemoteResponses implements ResponseKeeper {
 
   constructor(
     machines: Machines,
-    assigned: AssignedRuns,
+    { assigned, local }: { assigned: AssignedRuns; local: Pick<KeptResponses, 'saveIntent'> },
     masking: RunMasking,
     scope: Scope,
     onBug: (error: unknown) => void,
@@ -87,6 +89,7 @@ export class RemoteResponses implements ResponseKeeper {
     this.#masking = masking;
     this.#machines = machines;
     this.#assigned = assigned;
+    this.#local = local;
     this.#onBug = onBug;
   }
 
@@ -108,7 +111,7 @@ export class RemoteResponses implements ResponseKeeper {
   }
 
   async save(id: InvocationId, record: ResponseRecord): Promise<void> {
-    if (!this.#assigned.has(id)) return;
+    if (!this.#assigned.has(id)) return void (await this.#local.saveIntent(id, record));
     const saving = this.#ask(id, SAVE_RESPONSE, { id, record }).then(() => true);
     if (this.#overdue > 0) return;
     if ((await within(this.#scope.timers, SAVE_WAIT_MS, saving)) === true) return;
@@ -120,7 +123,7 @@ export class RemoteResponses implements ResponseKeeper {
 
   /** Unlike a response, an intent waits for a controller. */
   async saveIntent(id: InvocationId, record: ResponseRecord): Promise<Failure | undefined> {
-    if (!this.#assigned.has(id)) return undefined;
+    if (!this.#assigned.has(id)) return this.#local.saveIntent(id, record);
     const refusal = await this.#ask(id, SAVE_INTENT, { id, record }, ENDED_BEFORE_INTENT);
     return refusal ?? undefined;
   }
@@ -128,6 +131,7 @@ export class RemoteResponses implements ResponseKeeper {
   archive(id: InvocationId, ordinal: number, outcome: FetchOutcome, digest?: string): void {
     const controller = this.#machines.controller();
     const text = archivedText(outcome, this.#budget, digest);
+    if (text !== undefined) this.#masking.noteText(id, text);
     if (controller !== undefined && text !== undefined)
       this.#machines.calls.notify(controller, ARCHIVE_RESPONSE, {
         id,

@@ -4,9 +4,13 @@
 import type { RecordedRequest } from '@stormglass/contract';
 import {
   type InvocationId,
+  isCredentialName,
   isIdempotencyHeader,
   markOfSecret,
+  maskCredentials,
+  MASKED,
   orUndefined,
+  replaceCredential,
   replacePlaceholders,
   utf8BytesOf,
 } from '@stormglass/core';
@@ -22,55 +26,18 @@ const RECORDED_HEAD_BYTES_MAX = 8 * 1024;
  */
 const SEEN_LENGTH_MAX = 2 * RECORDED_BODY_BYTES_MAX;
 
-const MASKED = '[masked]';
-const CREDENTIAL_HEADER = /auth|token|secret|key|passw|cookie|credential|session/u;
-/** Narrower than for headers, since fields such as `key` and `author` are common data. */
-const CREDENTIAL_FIELD =
-  /(?:pass(?:word|wd|phrase)|secret|token|authorization|(?:api|access|secret|private)[-_]?key)\]?$/iu;
-const CREDENTIAL_PARAMETER = /^(?:key|auth|sig|(?:x-\w+-)?signature)$/iu;
 const SCHEME = /^(?:basic|bearer|token|bot|digest) +/iu;
-const JSON_MEMBER = /"([^"\\]{1,64})"\s*:\s*"((?:[^"\\]|\\.)*)/gu;
-const PARAMETER = /(?<=^|[?&])([^=&?#]{1,64})=([^&#]*)/gu;
-const FORM_PART = /; name="([^"]{1,64})"\r\n\r\n([^\r]*)/gu;
 
 type Masks = Pick<RunMasking, 'inText' | 'dropsBodies'>;
 
 /** The names of secrets stay, and any other text in the value is masked. */
-function credentialText(value: string): string {
-  if (value === '') return value;
-  return !value.includes('[secret ')
-    ? MASKED
-    : value.replaceAll(/\[(?:secret [\w-]+|masked)\]|[^\s:;=[]+/gu, (part) =>
-        part.startsWith('[') ? part : MASKED,
-      );
-}
-
-/** @param pattern has a name and a value as its groups, and ends with the value */
-const maskedIn = (text: string, pattern: RegExp, isCredential: (name: string) => boolean): string =>
-  text.replaceAll(pattern, (whole, name: string, value: string) =>
-    isCredential(name)
-      ? whole.slice(0, whole.length - value.length) + credentialText(value)
-      : whole,
-  );
-
-const isCredentialField = (name: string): boolean =>
-  CREDENTIAL_FIELD.test(name.replace(/%5D$/iu, ''));
+const credentialText = (value: string): string => replaceCredential(value, () => MASKED);
 
 const urlText = (url: string): string =>
-  maskedIn(
-    url.replace(/(?<=^[^/]*\/\/)[^/?#]*(?=@)/u, credentialText),
-    PARAMETER,
-    (name) => isCredentialField(name) || CREDENTIAL_PARAMETER.test(name),
-  );
-
-function bodyText(body: string, type: string): string {
-  if (type.includes('urlencoded')) return maskedIn(body, PARAMETER, isCredentialField);
-  const parts = type.includes('multipart') ? maskedIn(body, FORM_PART, isCredentialField) : body;
-  return maskedIn(parts, JSON_MEMBER, isCredentialField);
-}
+  maskCredentials(url.replace(/(?<=^[^/]*\/\/)[^/?#]*(?=@)/u, credentialText));
 
 function headerText(name: string, value: string, hide: (text: string) => string): string {
-  if (!CREDENTIAL_HEADER.test(name) || isIdempotencyHeader(name)) return hide(value);
+  if (!isCredentialName(name, 'header') || isIdempotencyHeader(name)) return hide(value);
   const scheme = SCHEME.exec(value)?.[0] ?? '';
   const given = value.slice(scheme.length);
   // Decode Basic credentials, because Base64 would hide which secret they contain.
@@ -127,17 +94,15 @@ export function requestRecordOf(
     return { method, url: url.replace(/[?#].*/su, ''), headers: [], bodyBytes, isNotKept: true };
   const headers: RecordedRequest['headers'] = [];
   let room = RECORDED_HEAD_BYTES_MAX;
-  let type = '';
   for (const [given, value] of request.headers) {
     const name = given.toLowerCase();
-    if (name === 'content-type') type = value.toLowerCase();
     if (isConnectionHeader(name)) continue;
     room -= name.length;
     if (room <= 0) truncated.add('headers');
     else headers.push([name, cut('headers', headerText(name, value, hide), room)]);
     room -= utf8BytesOf(headers.at(-1)?.[1] ?? '');
   }
-  const body = cut('body', bodyText(hide(seen.text), type), RECORDED_BODY_BYTES_MAX);
+  const body = cut('body', maskCredentials(hide(seen.text)), RECORDED_BODY_BYTES_MAX);
   if (!seen.isWhole) truncated.add('body');
   return {
     method,

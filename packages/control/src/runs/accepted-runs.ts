@@ -36,6 +36,7 @@ import type { RunRecorder } from '../ports/run-history.ts';
 import type { SegmentFacts } from '../ports/segment-facts.ts';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
+import type { InheritedRequests } from '../responses/inherited-requests.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Schedulers } from './assigner.ts';
@@ -59,6 +60,7 @@ import {
   finishedEvent,
   type InvocationRecord,
   runOf,
+  type RunOrigin,
   withFailureOfCall,
 } from './invocation-record.ts';
 import type { Holds } from './holds.ts';
@@ -73,6 +75,7 @@ import {
   isPinned,
   lineOfRun,
   NEW_SEGMENT,
+  originOfRun,
   type Run,
   segmentIdOfRun,
   segmentOf,
@@ -107,6 +110,9 @@ export interface AcceptedRunsDependencies {
   readonly nowMs: () => number;
   readonly onBug: (error: unknown) => void;
   readonly facts?: SegmentFacts | undefined;
+  readonly inherited?: InheritedRequests | undefined;
+  /** Called with the answer that a scheduler or storage gives for a call or a segment. */
+  readonly onAnswered?: (run: RunOrigin, answer: InvocationAnswer, isAccepted: boolean) => void;
   /** Called with a segment's id when it has ended. */
   readonly onSegmentEnded?: ((segment: InvocationId) => void) | undefined;
   /** `isAccepted`: the invocation was answered with 202. */
@@ -337,8 +343,13 @@ export class AcceptedRuns {
     );
     const isRecalled = type === 'recalled' || type === 'recalled-by-machine';
     const marked = isRecalled ? this.#markRecalled(run, answer) : answer;
-    const sealed = checkpoint && masking.readable ? mapGiven(checkpoint, masking.seal) : checkpoint;
+    const sealed = checkpoint && mapGiven(checkpoint, (json) => masking.sealIn(id, json));
     const { receipts, openMarks } = answer;
+    if (answer.invocation === segmentIdOfRun(run)) {
+      this.#deps.onAnswered?.(originOfRun(run), { ...answer, ...marked }, true);
+      if (run.saved.isDryRun !== true)
+        void this.concerns.noteLostWork(id, answer, { isAccepted: true, ...run.saved.request });
+    }
     const taken = {
       ...signed,
       ...(answer.checkpoint && { checkpoint: sealed }),
@@ -551,6 +562,11 @@ export class AcceptedRuns {
         this.concerns.noteLeftValues(after.saved);
         if (isUnreported) emit(this.#lastEventOf(before, answer, committed));
         const { related, times } = after.saved;
+        if (
+          related?.handledBy !== undefined &&
+          this.handlers.requestLogBefore(before) !== undefined
+        )
+          this.#deps.inherited?.clear(related.deliveryKey);
         const wasAwaited = request?.isOfEndpoint ? this.withWaitingCaller.has(id) : undefined;
         const started = { ...recordOf(masking, before), related, times, wasAwaited };
         const record = this.#records.end(started, answer, first !== undefined);

@@ -108,7 +108,7 @@ export const withFreshSession = <T extends Pick<InvocationRequest, 'depth'>>(req
 
 /** @param bound has placeholders in its arguments already */
 export function savedOf(
-  { seal }: RunMasking,
+  { seal, sealCredential }: RunMasking,
   bound: BoundRequest,
   { id, startedAtMs, ordinal, program, seed }: Arrival,
   identity: RequestIdentity,
@@ -143,7 +143,7 @@ export function savedOf(
     program: program.text,
     startedAtMs,
     ...(nominalStartMs !== undefined && { nominalStartMs }),
-    ...(seed !== undefined && { seed: seal(seed) }),
+    ...(seed !== undefined && { seed: sealCredential(seed) }),
     consistency,
     ...(name !== undefined && { name: changeName(name, seal) }),
     trigger,
@@ -157,11 +157,11 @@ export function savedOf(
 
 /** The run's arguments and given outcomes, as its functions get them. */
 export function valuesOf(
-  { unseal, readable }: RunMasking,
+  { unseal }: RunMasking,
   run: Run,
 ): Pick<InvocationRequest, 'arguments' | 'given'> {
   const request = must(run.saved.request, 'a run has its request until it ends');
-  const { values = readable === undefined ? request : undefined } = segmentOf(run) ?? {};
+  const { values } = segmentOf(run) ?? {};
   if (values !== undefined) return { arguments: values.arguments, given: values.given };
   const given = request.given && mapGiven(request.given, unseal);
   return { arguments: mapArguments(request.arguments, unseal), given };
@@ -214,6 +214,9 @@ export function segmentRequestOf(
   const { target, consistency } = run.saved;
   const request = must(run.saved.request, 'a segment has a request');
   const values = valuesOf(context.masking, run);
+  context.masking.noteArguments(run.saved.id, values.arguments);
+  for (const one of request.given?.values() ?? [])
+    if (one.status === 'returned') context.masking.noteText(run.saved.id, one.value ?? '');
   // A function runs as a single node that has the function's name, which may have changed.
   const args: ArgumentMap =
     target.kind === 'dag'

@@ -154,6 +154,11 @@ export class SynchronousCalls {
       if (request.warnings !== undefined && invoked.invocation === id)
         this.#accepted.warnInLog(request.warnings, invoked);
       if (isMarked(invoked)) await concerns.noteMarks(id, invoked, false);
+      if (invoked.invocation === id) {
+        this.#deps.onAnswered?.(record, invoked, false);
+        const noting = concerns.noteLostWork(id, invoked, { isAccepted: false });
+        if (noting !== undefined) await noting;
+      }
       if (identity !== undefined && release !== undefined) {
         const { records, hasStreamed } = release();
         const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
@@ -191,6 +196,9 @@ export class SynchronousCalls {
           answer,
           unrecorded,
         );
+        // The handler undoes the requests, so a redelivery has to send them again.
+        if (handledBy !== undefined && requestLog !== undefined)
+          this.#deps.inherited?.clear(request.related?.deliveryKey);
         const end = { failure: answer.failure, hasHandler: handledBy !== undefined };
         const marks = invoked.openMarks && withRemedyOfEnd(invoked.openMarks, end);
         if (marks !== undefined && handlers.leavesRequests(request, end, false)) {

@@ -4,7 +4,13 @@
  */
 import { groupNodeOf } from '@stormglass/contract';
 import { backOffMs, type InvocationId } from '@stormglass/core';
-import { ignoreRefusal, type InvocationAnswer, type RequestMark } from '@stormglass/runtime';
+import {
+  ignoreRefusal,
+  type InvocationAnswer,
+  lostWorkIn,
+  type RequestMark,
+  responseStatusOf,
+} from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import { unlessAborted } from '../ports/within.ts';
@@ -166,6 +172,29 @@ export class Concerns {
     const message = textOf(count === 1 ? 'a value' : `${count} values`, node);
     const cause = textOf('values', groupNodeOf(node));
     void this.#note(id, [{ type: 'missed-resume', node, message, cause }], undefined, true);
+  }
+
+  /**
+   * Adds a concern to a run that has committed, although some of its work has failed where no caller hears of
+   * it. `undefined` if there is none.
+   */
+  noteLostWork(
+    id: InvocationId,
+    answer: InvocationAnswer,
+    {
+      isAccepted,
+      isQueued,
+    }: { readonly isAccepted: boolean; readonly isQueued?: true | undefined },
+  ): Promise<void> | undefined {
+    const [node] = answer.receipts === undefined ? [] : lostWorkIn(answer.receipts);
+    const status = isQueued && answer.failure === undefined ? (responseStatusOf(answer) ?? 0) : 0;
+    if (node === undefined && status < 400) return undefined;
+    const cause =
+      node === undefined
+        ? `The response has the status ${status}, but the sender has already had its 202, so it will not try again.`
+        : "A promise of waitUntil was rejected or abandoned. The run's log has the error.";
+    const concern = { type: 'lost-work', node: node ?? '', message: cause, cause } as const;
+    return this.#note(id, [concern], undefined, isAccepted);
   }
 
   async #note(

@@ -360,7 +360,7 @@ export class FailureHandlers {
     const saved = savedOf(masking, withRunName(catalog, request), arrival, acceptedIdentity(id));
     const waiting = unrecorded && {
       ...{ segment: 1, segmentAtMs: startedAtMs, firstBlock, kept: new Map() },
-      unrecorded: unrecordedToSave(unrecorded, request.arguments),
+      unrecorded: unrecordedToSave(unrecorded, request.arguments, masking),
     };
     const segment = { ...NEW_SEGMENT, values: { arguments: request.arguments } };
     const slot = kept && { ...kept, goesFirst: catalog.onFailureOf(target) !== undefined };

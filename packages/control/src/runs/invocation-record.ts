@@ -68,6 +68,19 @@ export type Arrival = Pick<
   'id' | 'startedAtMs' | 'ordinal' | 'program' | 'firstBlock' | 'seed'
 >;
 
+/** The fields of a run that say whose work it does. */
+export type RunOrigin = Pick<
+  InvocationRecord,
+  | 'id'
+  | 'program'
+  | 'target'
+  | 'arguments'
+  | 'related'
+  | 'isDryRun'
+  | 'startedAtMs'
+  | 'nominalStartMs'
+>;
+
 export const BUG: Failure = {
   type: 'internal',
   detail: "An internal error occurred in this invocation; see the server's log. Please report it.",
@@ -191,10 +204,16 @@ function referenceText({ ref, change }: Extract<Argument, { ref: string }>): str
   return change === undefined ? reference : `${change.slice(0, -1)},"value":${reference}}`;
 }
 
+/** The history's spelling of a caller's `{"$ref": …}`, which a rerun must not take for a reference. */
+export const REF_OF_DATA = String.raw`{"\u0024ref":`;
+
+const withoutReferences = (value: string): string =>
+  value.length > SEARCHED_LENGTH_MAX ? value : value.replaceAll('{"$ref":', () => REF_OF_DATA);
+
 function parametersText(parameters: ReadonlyMap<string, Argument> | undefined): string {
   let text = '';
   for (const [name, argument] of parameters ?? []) {
-    const value = 'ref' in argument ? referenceText(argument) : argument.value;
+    const value = 'ref' in argument ? referenceText(argument) : withoutReferences(argument.value);
     text += `${text === '' ? '' : ','}"${name}":${value}`;
   }
   return `{${text}}`;
@@ -297,12 +316,16 @@ export function lengthOfArguments(args: ArgumentMap | undefined): number {
   return length;
 }
 
-export function mapArguments(args: ArgumentMap, change: (json: string) => string): ArgumentMap {
+export function mapArguments(
+  args: ArgumentMap,
+  change: (json: string, parameter: string) => string,
+): ArgumentMap {
   const changed: ArgumentMap = new Map();
   for (const [node, parameters] of args) {
     const entries = Array.from(
       parameters,
-      ([name, one]) => [name, 'ref' in one ? one : { ...one, value: change(one.value) }] as const,
+      ([name, one]) =>
+        [name, 'ref' in one ? one : { ...one, value: change(one.value, name) }] as const,
     );
     changed.set(node, new Map(entries));
   }

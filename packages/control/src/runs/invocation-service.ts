@@ -9,6 +9,7 @@ import {
   type InvocationId,
   type MachineId,
   type Result,
+  segmentOfId,
   SPACE_LIMITS,
   spaceFull,
   succeed,
@@ -53,8 +54,9 @@ import {
   failedAnswer,
   type InvocationRecord,
   mapArguments,
+  type RunOrigin,
 } from './invocation-record.ts';
-import { lineOf, NEW_SEGMENT, type Run, segmentOf } from './run.ts';
+import { lineOf, NEW_SEGMENT, originOfRun, type Run, segmentOf } from './run.ts';
 import type { OwnCall } from './run-limits.ts';
 import { withRunName } from './run-names.ts';
 import { RunRecords } from './run-records.ts';
@@ -156,6 +158,21 @@ export class InvocationService {
 
   get scopeOfCalls(): ServiceDependencies['scope'] {
     return this.#deps.scopeOfCalls;
+  }
+
+  get masking(): ServiceDependencies['masking'] {
+    return this.#deps.masking;
+  }
+
+  get inherited(): ServiceDependencies['inherited'] {
+    return this.#deps.inherited;
+  }
+
+  /** The run of a segment or a call that is in progress. */
+  originOf(segment: InvocationId): RunOrigin | undefined {
+    const run = this.accepted.table.get(segmentOfId(segment).run);
+    if (run !== undefined) return this.accepted.isDurable(segment) ? originOfRun(run) : undefined;
+    return this.#calls.isUnanswered(segment) ? this.#records.find(segment) : undefined;
   }
 
   /** The synchronous calls in progress on this machine. */
@@ -284,6 +301,34 @@ export class InvocationService {
     }));
   }
 
+  /**
+   * Keeps a request as a failed run that a person can retry, without running it. Does nothing if the id is in
+   * use. Resolves when the run is durable.
+   */
+  async keepUnrun(
+    id: InvocationId,
+    request: BoundRequest,
+    failure: Failure,
+    unrecorded: CallOptions['unrecorded'],
+  ): Promise<void> {
+    const { masking } = this.#deps;
+    const { table } = this.accepted;
+    if ((await this.known([id])).size > 0 || table.isBusy(id)) return;
+    const { target, consistency, trigger } = request;
+    const { program, firstBlock, seed: _seed, ...arrival } = this.#records.arrive(id, request);
+    if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
+    masking.noteArguments(id, request.arguments);
+    const args = masking.inArguments(id, masking.withPlaceholders(request.arguments));
+    const answer = masking.inAnswer(failedAnswer({ id, consistency }, failure));
+    masking.endRun(id);
+    const origin = { target, consistency, trigger, program: program.text };
+    const saved = { ...origin, ...arrival, arguments: args, answer };
+    await table.accept({ saved, program, firstBlock, state: { status: 'ended' } }, () => ({
+      type: 'accepted',
+      entries: [],
+    }));
+  }
+
   /** The ids that belong to runs which have ended, or are in the queue. */
   async known(ids: readonly InvocationId[]): Promise<ReadonlySet<InvocationId>> {
     // Check memory first, because a run moves from memory to the history.
@@ -372,13 +417,13 @@ export class InvocationService {
   }
 
   async #run(
-    bound: Result<BoundRequest>,
+    sent: Result<BoundRequest>,
     id: InvocationId,
     identity: RequestIdentity | undefined,
     isAsync: boolean,
     options: SubmitOptions,
   ): Promise<Result<Submission>> {
-    const { masking, cluster, holds, catalog } = this.#deps;
+    const { masking, cluster, holds, catalog, inherited } = this.#deps;
     // From its start on, the run holds the lock of the idempotency key.
     let holdsLock = identity !== undefined;
     try {
@@ -387,6 +432,10 @@ export class InvocationService {
         return succeed(acceptedBefore(id));
       const late = masking.isReady ? undefined : await masking.whenReady();
       if (late !== undefined) return fail(late);
+      if (!sent.ok) return sent;
+      const programIdOf = () => catalog.programOf(sent.value.target, sent.value.definitions).id;
+      const inheriting = inherited?.inherit(sent.value, programIdOf);
+      const bound = inheriting === undefined ? sent : await inheriting;
       if (!bound.ok) return bound;
       if (!isAsync && options.savedWith === undefined) {
         const knowing = holds.whenKnown();
@@ -551,7 +600,7 @@ export class InvocationService {
       return { saved, program, firstBlock, state: { status: 'queued', segment } };
     const waiting = {
       ...{ segment: 1, segmentAtMs, firstBlock, kept, startAtMs },
-      unrecorded: unrecorded && unrecordedToSave(unrecorded, args),
+      unrecorded: unrecorded && unrecordedToSave(unrecorded, args, this.#deps.masking),
     };
     const state: Run['state'] =
       startAtMs === undefined ? { status: 'queued', segment } : { status: 'suspended' };

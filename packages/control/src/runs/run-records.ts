@@ -5,7 +5,13 @@
  * Without a history, ended invocations are retained up to a number and a size; those that ended first are
  * evicted first. A running invocation is never evicted.
  */
-import { InFlightMap, type InvocationId, type MachineId, numberOfMachine } from '@stormglass/core';
+import {
+  InFlightMap,
+  type InvocationId,
+  type MachineId,
+  maskSealed,
+  numberOfMachine,
+} from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { RunMasking } from '../ports/masking.ts';
@@ -19,6 +25,7 @@ import {
   type InvocationRecord,
   INVOCATIONS_RETAINED_MAX,
   lengthOfArguments,
+  mapArguments,
   RESULT_CHARACTERS_RETAINED_MAX,
 } from './invocation-record.ts';
 import { shownName } from './run-names.ts';
@@ -126,6 +133,7 @@ export class RunRecords {
     request: BoundRequest,
     { id, startedAtMs, ordinal, program, firstBlock, seed }: Arrival,
   ): InvocationRecord {
+    this.#deps.masking.noteArguments(id, request.arguments);
     const record: InvocationRecord = {
       id,
       ordinal,
@@ -158,6 +166,10 @@ export class RunRecords {
     const lengthOfDraft = draft === undefined ? 0 : draft.sent.length + draft.details.length;
     const record = {
       ...started,
+      // Only a retry needs the credentials.
+      arguments: answer.failure
+        ? started.arguments
+        : started.arguments && mapArguments(started.arguments, maskSealed),
       answer: this.#deps.masking.inAnswer(answer),
       isDuplicate,
       weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft,

@@ -12,6 +12,7 @@ import {
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import type { Program } from '../protocol/program.ts';
 import type { Retry } from '../protocol/run-record.ts';
+import type { RunOrigin } from './invocation-record.ts';
 
 /** The segment that is in progress. None of this is saved, so a new controller begins it again. */
 export interface Segment {
@@ -95,9 +96,9 @@ export const segmentOf = (run: Run | undefined): Segment | undefined =>
 export const hasSavedCancellation = ({ isCancelled, waiting }: AcceptedInvocation): boolean =>
   isCancelled === true || waiting?.isCancelled === true;
 
-/** Whether the run is a retry whose segment has the idempotency key of the request to an endpoint. */
-export const sharesDeliveryKey = ({ saved: { related, request } }: Run): boolean =>
-  related?.retryOf !== undefined && isKeyOfEndpoint(request?.identity.key ?? '');
+/** Whether the run's segment has the idempotency key of a request to an endpoint. */
+export const sharesDeliveryKey = ({ saved: { request } }: Run): boolean =>
+  isKeyOfEndpoint(request?.identity.key ?? '');
 
 /** The id under which the roles know the run now. */
 export const segmentIdOfRun = ({ saved }: Run): InvocationId =>
@@ -128,3 +129,9 @@ export const linesOf = ({ id }: Pick<Program, 'id'>): readonly string[] => [id, 
 export const idOfLine = (line: string): string => line.replace(/[~@]$/u, '');
 
 export const lineOfRun = ({ program, saved }: Run): string => lineOf(program, saved.waiting);
+
+export const originOfRun = ({ saved, program }: Run): RunOrigin => ({
+  ...saved,
+  program,
+  arguments: saved.request?.arguments,
+});

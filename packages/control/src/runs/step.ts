@@ -756,6 +756,7 @@ function passCheckpoint(
     on5xx: undefined,
     on4xx: undefined,
     failsOn4xx: undefined,
+    isQueued: undefined,
     warnings: undefined,
     requestLog: now.requestLogOf(run, answer),
     keyedRequests: now.keyedRequestsOf(run, answer),

@@ -2,7 +2,7 @@
  * Converts the stored record of a waiting run into its progress between segments, and into what users see.
  */
 import { type EndedWait, type OpenWait, PREVIEW_LENGTH_MAX } from '@stormglass/contract';
-import { type Failure, Mask, PLACEHOLDER_TAG_LENGTH } from '@stormglass/core';
+import { type Failure, Mask, maskSealed, PLACEHOLDER_TAG_LENGTH } from '@stormglass/core';
 import {
   type ArgumentMap,
   endOfWait,
@@ -120,10 +120,17 @@ export function lostSecretOf(
   return lostSecretIn(needed.map(unseal));
 }
 
+const LOST_KEY: Failure = {
+  type: 'secret-not-found',
+  detail:
+    'The run kept a credential that was encrypted with another SECRETS_KEY. Put that key back.',
+};
+
 /** @param texts already unsealed, so any remaining placeholder stands for a secret's former value */
 export function lostSecretIn(texts: readonly string[]): Failure | undefined {
   const name = texts.map((text) => SEAL.exec(text)?.[1]).find((one) => one !== undefined);
-  if (name === undefined) return undefined;
+  if (name === undefined)
+    return texts.some((text) => maskSealed(text) !== text) ? LOST_KEY : undefined;
   const detail =
     `The run kept a value of the secret ${name}, which was changed or deleted during its ` +
     'wait. Read a secret after the wait, instead of passing it on.';
@@ -133,10 +140,14 @@ export function lostSecretIn(texts: readonly string[]): Failure | undefined {
 /**
  * Omits the credentials from the run's record if its arguments contain none of them, so no mask is needed.
  */
-export function unrecordedToSave(unrecorded: Unrecorded, args: ArgumentMap): Unrecorded {
+export function unrecordedToSave(
+  unrecorded: Unrecorded,
+  args: ArgumentMap,
+  { sealCredential }: RunMasking,
+): Unrecorded {
   const mask = new Mask(unrecorded.credentials.map((credential) => [credential, '']));
   const isGiven = args.values().some((arg) => textsOf(arg).some((text) => mask.mayBeIn(text)));
-  return isGiven ? unrecorded : { ...unrecorded, credentials: [] };
+  return { ...unrecorded, credentials: isGiven ? unrecorded.credentials.map(sealCredential) : [] };
 }
 
 /**

@@ -37,7 +37,7 @@ const DETAILS = {
   'api-keys': `Your space is full: ${SPACE_BOUNDS.apiKeys} API keys. Delete some.`,
   body:
     `A request in a space may have at most ${SPACE_BOUNDS.bodyBytes / KB} KB. PUT large ` +
-    'values into keys, and pass {"$ref": key}.',
+    'values into keys, and name those in "references".',
 };
 
 export const boundReached = (limit: keyof typeof DETAILS): Failure => ({

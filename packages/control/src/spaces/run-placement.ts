@@ -103,7 +103,18 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
           const scope = { timers: ports.timers, signal };
           reporter = new RunReporter(machines, invocations, history, scope, ports.onBug);
           const assigned = new AssignedRuns(machines, client, signal, deps.isReady);
-          const keeper = new RemoteResponses(machines, assigned, masking, scope, ports.onBug);
+          // Only the controller may write to the store.
+          const saveIntent: KeptResponses['saveIntent'] = async (id, record) =>
+            invocations.accepted.isLeading && !responses.takes(id)
+              ? responses.saveIntent(id, record)
+              : undefined;
+          const keeper = new RemoteResponses(
+            machines,
+            { assigned, local: { saveIntent } },
+            masking,
+            scope,
+            ports.onBug,
+          );
           client.outbound.keepWith(cluster.space, keeper);
           servePlaces(machines, invocations.accepted.limits, invocations.whenSettled);
           remote.serveStarts(signal);

@@ -13,13 +13,19 @@ import type { ControlCluster } from '../ports/cluster.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import type { RunMasking } from '../ports/masking.ts';
 import type { HistoryPort } from '../ports/run-history.ts';
-import { ADD_CONCERN, FIND_PAST_RUN, START_HANDLER } from '../protocol/run-topics.ts';
+import {
+  ADD_CONCERN,
+  FIND_PAST_RUN,
+  SETTLE_REQUESTS,
+  START_HANDLER,
+} from '../protocol/run-topics.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
 import type { QueueBudgets } from '../runs/dispatch.ts';
 import { Holds } from '../runs/holds.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type OnRefused, type RefusalOf } from '../runs/invocation-service.ts';
-import { KeptResponses } from '../responses/kept-responses.ts';
+import { InheritedRequests } from '../responses/inherited-requests.ts';
+import { changeTexts, KeptResponses } from '../responses/kept-responses.ts';
 import { DeployMoves } from '../directory/deploy-moves.ts';
 import { Moves } from '../directory/moves.ts';
 import { Retries } from '../directory/retries.ts';
@@ -140,7 +146,13 @@ function makeRunServices(
   const { ports, ownStore: store } = cluster;
   const { nowMs, onBug } = ports;
   const { timers = ports.timers } = deps;
+  const inherited = new InheritedRequests({
+    cluster,
+    originOf: (id) => invocations.originOf(id),
+    unseal: (record) => changeTexts(record, masking.unseal),
+  });
   const responses: KeptResponses = new KeptResponses({
+    inherited,
     ports,
     store,
     history: deps.keepsValues ? history : undefined,
@@ -163,6 +175,11 @@ function makeRunServices(
     bindHandler: (target, values) =>
       bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? 'event' : name)),
     facts: responses,
+    inherited,
+    onAnswered: (run, answer, isAccepted) => {
+      inherited.onAnswered(run, answer);
+      runs.settlements.onAnswered(run, answer, isAccepted);
+    },
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
     checkBeforeReading: deps.checkBeforeReading,
@@ -277,7 +294,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
     leading([triggers]),
     leading([apiKeys]),
     { start: (term) => batches.undoInterrupted(term) },
-    { start: () => responses.open() },
+    { start: () => Promise.all([responses.open(), invocations.inherited?.open()]) },
     { start: () => invocations.accepted.start() },
     placed.onController,
     {
@@ -293,6 +310,7 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
           ({ id, concern }) => concerns.add(id, [concern]).then(() => true as const, ignoreRefusal),
           term,
         );
+        calls.serve(SETTLE_REQUESTS, (requests) => runs.settlements.take(requests), term);
         retries.serve(term);
       },
     },

@@ -262,8 +262,21 @@ export class Signals {
     // A wait at this path takes every value, so this value is not a duplicate.
     else if (takesEachValue((await runs.dagsOf(id)) ?? [], node))
       await this.#addConcern(note, node, 'the run had ended');
+    else if (await this.#hasTimedOut(last?.id ?? id, node))
+      await this.#addConcern(note, node, 'the wait had timed out');
     else return this.#asDuplicate(id, { node, value }, missed);
     return { missed };
+  }
+
+  /** Whether the ended run has given up this wait, so that a value for it is no duplicate. */
+  async #hasTimedOut(id: InvocationId, node: string): Promise<boolean> {
+    const { invocations, runs } = this.#deps;
+    const ends = await invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
+    if (ends.length > 0) return ends.at(-1)?.by === 'timeout';
+    const outcome = (await runs.findPast(id))?.outcomes.get(node);
+    return outcome?.status === 'returned'
+      ? outcome.isTimedOut === true
+      : outcome?.status === 'failed';
   }
 
   /** Explains why an unfinished run refused a resume. Returns `undefined` for a duplicate delivery. */

@@ -81,8 +81,13 @@ function headersOf(result: Members): Map<string, string[]> | undefined {
   return headers;
 }
 
+const OF_RESPONSE =
+  /^(?:status(?:Code|Description|Text)|headers|multiValueHeaders|cookies|body|isBase64Encoded)$/u;
+const STRAY_FIELD = 'a field that no response has';
+
 /** @param result has a `statusCode` */
 export function headOfResponse(result: Members): ResponseHead | UnusableResponse {
+  if (!Object.keys(result).every((name) => OF_RESPONSE.test(name))) return { fault: STRAY_FIELD };
   const { statusCode } = result;
   // API Gateway accepts the status as a string, and existing handlers rely on that.
   const status = typeof statusCode === 'string' ? Number(statusCode) : statusCode;
@@ -98,22 +103,38 @@ export function headOfResponse(result: Members): ResponseHead | UnusableResponse
     : { status, headers };
 }
 
+const FIELD = '"statusCode":';
+/** The same to any reader of JSON. */
+const FIELD_OF_DATA = String.raw`"\u0073tatusCode":`;
+
+/**
+ * Spells a value so that no object in it describes a response (docs/internals/runs.md#data-and-responses).
+ */
+export const asData = (value: EncodedValue): EncodedValue => value.replaceAll(FIELD, FIELD_OF_DATA);
+
+/** Undoes {@link asData}, for a caller. */
+export const plainlySpelled = (value: EncodedValue): EncodedValue =>
+  value.replaceAll(FIELD_OF_DATA, FIELD);
+
 /** A cheap check that rules out most results without parsing them. */
 export const mayDescribeResponse = (result: EncodedValue): boolean =>
-  result.startsWith('{') && result.includes('"statusCode":');
+  result.startsWith('{') && result.includes(FIELD);
 
 /** A response with a status of 400 or above. An invalid one counts as 500. */
 export interface ErrorResponse {
   readonly range: '4xx' | '5xx';
   /** Completes "The response has …". */
   readonly what: string;
+  /** The result has a `statusCode`, and may have been meant as data. */
+  readonly isAmbiguous?: boolean;
 }
 
 export function errorResponseOf(result: EncodedValue): ErrorResponse | undefined {
   const value: unknown = mayDescribeResponse(result) ? JSON.parse(result) : undefined;
   if (!hasMembers(value) || !Object.hasOwn(value, 'statusCode')) return undefined;
   const head = headOfResponse(value);
-  if ('fault' in head) return { range: '5xx', what: head.fault };
+  if ('fault' in head)
+    return { range: '5xx', what: head.fault, isAmbiguous: head.fault === STRAY_FIELD };
   if (head.status < 400) return undefined;
   return { range: head.status < 500 ? '4xx' : '5xx', what: `the status ${head.status}` };
 }

@@ -3,7 +3,7 @@
  * reads its outcome. Instances, time and memory are the host's.
  */
 import type { Socket } from 'node:net';
-import { type Failure, NAME_PATTERN, type PlaceholderOf } from '@stormglass/core';
+import { asData, type Failure, NAME_PATTERN, type PlaceholderOf } from '@stormglass/core';
 import {
   clockReadings,
   type CallListener,
@@ -133,14 +133,14 @@ export class PythonCall {
     else if (type === 'sources') this.#onSources(fields[0], fields[1]);
     else if (type === 'close') this.#fetches?.close(Number(fields[0]));
     else if (type === 'returned' || type === 'threw') {
-      const [cpuMs, isReusable, value, ticket] = fields;
+      const [cpuMs, isReusable, value, more] = fields;
       const { call, finished } = this.#options;
       const usedMs = Math.min(Number(cpuMs) || 0, call.definition.timeoutMs);
       if (call.meter !== undefined) call.meter.computedMs += Math.max(0.001, usedMs);
       const outcome: Outcome =
         type === 'returned'
-          ? this.#resultOf(value, changed, leaves)
-          : { status: 'failed', failure: this.#failureOf(value, ticket) };
+          ? this.#resultOf(value, changed, leaves, more === true)
+          : { status: 'failed', failure: this.#failureOf(value, more) };
       const isFull = outcome.status === 'failed' && outcome.failure.error?.name === 'MemoryError';
       this.end();
       finished(outcome, isReusable === true && !isFull ? 'keep' : 'discard');
@@ -320,13 +320,18 @@ export class PythonCall {
     if (this.#refusals.size > REFUSALS_MAX) this.#refusals.delete(oldest);
   }
 
-  #resultOf(result: unknown, changed: string | undefined, leaves: readonly Buffer[]): Outcome {
+  #resultOf(
+    result: unknown,
+    changed: string | undefined,
+    leaves: readonly Buffer[],
+    isData: boolean,
+  ): Outcome {
     if (this.#yielded !== undefined)
       return { status: 'returned', value: `[${this.#yielded.texts.join(',')}]` };
     try {
       refuseRounded(changed);
       const outline = encode('The result', result);
-      const value = outline && withLeaves(outline, leaves);
+      const value = outline && withLeaves(isData ? asData(outline) : outline, leaves);
       if (value !== undefined && value.length > VALUE_LENGTH_MAX)
         throw refusal('value-too-large', 'The result is larger than 16 MB.');
       return { status: 'returned', value };

@@ -1,6 +1,6 @@
 /** Python's typed arguments, its tables, and its hashes without placeholders. */
 import { createHash, createHmac } from 'node:crypto';
-import { unsignedPlaceholderOf } from '@stormglass/core';
+import { asData, unsignedPlaceholderOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { pythonForTests } from '../../../../tools/test/python.mjs';
 import { LoneInstance, type Options } from './testkit/lone-instance.ts';
@@ -274,3 +274,18 @@ def main(code): return eval(code)`;
     ]);
   });
 });
+
+test.skipIf(isSkipped)(
+  'a dict from the store or from JSON is spelled as data, and a copy is not',
+  async () => {
+    using f = start(`import json
+def main(how, cloud):
+    cloud.put("k", {"statusCode": 302})
+    stored = cloud.get("k")
+    return {"get": stored, "parsed": json.loads('{"statusCode": 302}'), "copy": {**stored}}[how]`);
+    const texts = [];
+    for (const how of ['get', 'parsed', 'copy']) texts.push((await f.call({ how })).value);
+    const response = '{"statusCode":302}';
+    expect(texts).toEqual([asData(response), asData(response), response]);
+  },
+);

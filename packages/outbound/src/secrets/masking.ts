@@ -1,5 +1,5 @@
 /**
- * Keeps the values of a space's secrets, and the credentials of its callers, out of the records of runs. It
+ * Keeps the values of a space's secrets, and all credentials, out of the records of runs. It
  * changes nothing that a function or its caller gets, except by {@link Masking.withPlaceholders}.
  */
 import {
@@ -13,14 +13,24 @@ import {
 } from '@stormglass/contract';
 import { mapArguments, type RunMasking, type Unrecorded } from '@stormglass/control';
 import {
+  credentialsIn,
   type Failure,
   type InvocationId,
+  isCredentialName,
   isDistinct,
   markOfSecret,
   Mask,
+  maskCredentials,
   type Masked,
+  MASKED,
   maskFailure,
+  maskSealed,
+  mayHaveCredential,
   PLACEHOLDER_TAG_LENGTH,
+  replaceCredential,
+  replaceCredentials,
+  replaceSealed,
+  sealedMarkOf,
   segmentOfId,
   spellingsOf,
   tracesOf,
@@ -33,9 +43,14 @@ import {
 } from '@stormglass/runtime';
 import { type OpenSecret, type Secrets, stampOf } from './secrets.ts';
 
-type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'>;
+type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'> &
+  Partial<Pick<Secrets, 'sealer'>>;
 
 interface OfRun {
+  /** The credentials that the run has met. They are sealed under any other name too. */
+  readonly credentials: ReadonlySet<string>;
+  readonly sealing: Mask;
+  /** Masks those with quotes or backslashes, whose spelling depends on their place. */
   readonly mask: Mask;
   readonly bodies: boolean;
 }
@@ -50,7 +65,6 @@ interface Masks {
   readonly unseal: readonly Masked[];
 }
 
-const CREDENTIAL_MARK = '[masked]';
 const NOT_KEPT = '"[not kept]"';
 /** The events of a run may come after its answer. */
 const LATE_EVENTS_MS = 30_000;
@@ -58,6 +72,13 @@ const LATE_EVENTS_MS = 30_000;
 const FORMER_VALUES_MAX = 64;
 /** A caller chooses both its credentials and its body. Beyond this much searching, the body is left out. */
 const SEARCHED_LENGTH_MAX = 2 ** 26;
+/** A shorter value may occur by chance, so it is masked only under its name. */
+const LEARNED_LENGTH_MIN = 6;
+const LEARNED_LENGTH_MAX = 4_096;
+const LEARNED_MAX = 32;
+/** A response may arrive after its run has ended, and nothing would then end its entry. */
+const RUNS_MAX = 50_000;
+const NEEDS_ESCAPE = /["\\\p{Cc}]/u;
 const JSON_FIELDS = new Set(['arguments', 'result', 'preview']);
 const TEXT_FIELDS = new Set([
   'text',
@@ -76,8 +97,8 @@ const TEXT_FIELDS = new Set([
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>
   masked.length === 0 ? undefined : new Mask(masked);
 
-const isLeftOut = ({ bodies, mask }: OfRun, json: string): boolean =>
-  bodies || json.length * mask.size > SEARCHED_LENGTH_MAX;
+const isLeftOut = ({ bodies, mask, sealing }: OfRun, json: string): boolean =>
+  bodies || json.length * (mask.size + sealing.size) > SEARCHED_LENGTH_MAX;
 
 /** The text of an entry whose events have these texts in place of their own. */
 function joinedText(
@@ -95,29 +116,44 @@ function joinedText(
   return line.head;
 }
 
+/** Applies `change`, which searches by names, to the value of a parameter. */
+function underName(name: string, json: string, change: (text: string) => string): string {
+  const prefix = '"password":';
+  return isCredentialName(name) ? change(prefix + json).slice(prefix.length) : change(json);
+}
+
+/** How the fields of one event are changed. */
+interface Changes {
+  /** These cannot be undone. */
+  readonly masks: readonly Mask[];
+  readonly bodies: boolean;
+  readonly seal: (json: string) => string;
+  readonly hideJson: (json: string) => string;
+  readonly hideText: (text: string) => string;
+}
+
+function maskField(value: string, field: string, name: string, changes: Changes): string {
+  const { masks, bodies, seal, hideJson, hideText } = changes;
+  if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
+  // A retry must not continue with masked values.
+  if (field === 'given' || field === 'requestLog')
+    return masks.length > 0 || bodies ? '' : seal(value);
+  if (JSON_FIELDS.has(field)) return underName(name, value, hideJson);
+  if (field !== 'keyedRequests') return TEXT_FIELDS.has(field) ? hideText(value) : value;
+  const hide = (whole: string): string =>
+    masks.reduce((text, mask) => mask.inText(text, true), whole);
+  return seal(maskKeyedRequests(value, hide, !bodies));
+}
+
 /** @param field the name under which the value stands; all members of `arguments` count as that */
-function maskFields(
-  value: unknown,
-  field: string,
-  masks: readonly Mask[],
-  bodies: boolean,
-): unknown {
-  if (typeof value === 'string') {
-    if (bodies && (field === 'arguments' || field === 'result')) return NOT_KEPT;
-    // A retry must not continue with masked values.
-    if (field === 'given' || field === 'requestLog') return '';
-    if (JSON_FIELDS.has(field)) return masks.reduce((json, mask) => mask.inJson(json), value);
-    const hide = (whole: string): string =>
-      masks.reduce((text, mask) => mask.inText(text, true), whole);
-    if (field === 'keyedRequests') return maskKeyedRequests(value, hide, !bodies);
-    return TEXT_FIELDS.has(field) ? hide(value) : value;
-  }
-  if (Array.isArray(value)) return value.map((item) => maskFields(item, field, masks, bodies));
+function maskFields(value: unknown, field: string, changes: Changes, own = field): unknown {
+  if (typeof value === 'string') return maskField(value, field, own, changes);
+  if (Array.isArray(value)) return value.map((item) => maskFields(item, field, changes));
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).map(([name, member]) => [
       name,
-      maskFields(member, field === 'arguments' ? field : name, masks, bodies),
+      maskFields(member, field === 'arguments' ? field : name, changes, name),
     ]),
   );
 }
@@ -125,6 +161,7 @@ function maskFields(
 export class Masking implements RunMasking {
   readonly #secrets: SecretsToMask;
   readonly #nowMs: () => number;
+  readonly #maySeal: () => boolean;
   readonly #runs = new Map<InvocationId, OfRun>();
   /** When each ended run may be forgotten, earliest first. */
   readonly #ended = new Map<InvocationId, number>();
@@ -132,7 +169,9 @@ export class Masking implements RunMasking {
   readonly #known = new Map<string, string>();
   #masks: Masks | undefined;
 
-  constructor(secrets: SecretsToMask, nowMs: () => number) {
+  /** @param maySeal whether every machine can decrypt a credential */
+  constructor(secrets: SecretsToMask, nowMs: () => number, maySeal = (): boolean => true) {
+    this.#maySeal = maySeal;
     this.#secrets = secrets;
     this.#nowMs = nowMs;
   }
@@ -164,12 +203,48 @@ export class Masking implements RunMasking {
 
   /** Holds from now until a while after {@link endRun}. */
   beginRun(id: InvocationId, { credentials, bodies }: Unrecorded): void {
-    const masked = credentials.flatMap((credential) =>
-      spellingsOf(credential).map((text) => [text, CREDENTIAL_MARK] as const),
-    );
     // A run that waits begins again with each segment.
     this.#ended.delete(id);
-    this.#runs.set(id, { mask: new Mask(masked), bodies });
+    this.#add(id, credentials.map(this.unseal), bodies);
+  }
+
+  /** Like {@link beginRun}, for the credentials among the run's arguments. */
+  noteArguments(id: InvocationId, args: ArgumentMap): void {
+    for (const parameters of args.values())
+      for (const [name, one] of parameters)
+        if ('value' in one)
+          this.noteText(id, isCredentialName(name) ? `"password":${one.value}` : one.value);
+  }
+
+  noteText(segment: InvocationId, text: string): void {
+    const sealed: string[] = [];
+    replaceSealed(text, (one) => String(sealed.push(this.unseal(sealedMarkOf(one)))));
+    if (sealed.length === 0 && !mayHaveCredential(text)) return;
+    const id = segmentOfId(segment).run;
+    const known = this.#runs.get(id)?.credentials;
+    const found = [...sealed, ...credentialsIn(text)]
+      .flatMap((value) => [value, /^[\w-]+=([^;]+)/u.exec(value)?.[1] ?? ''])
+      .filter(({ length }) => length >= LEARNED_LENGTH_MIN && length <= LEARNED_LENGTH_MAX)
+      .filter(
+        (value) => !NEEDS_ESCAPE.test(value) && !/^[a-z]{0,11}$/u.test(value) && !known?.has(value),
+      )
+      .slice(0, Math.max(0, LEARNED_MAX - (known?.size ?? 0)));
+    if (found.length > 0) this.#add(id, found);
+  }
+
+  #add(id: InvocationId, added: readonly string[], bodies?: boolean): void {
+    const before = this.#runs.get(id);
+    const credentials = new Set([...(before?.credentials ?? []), ...added]);
+    const isSealed = (one: string): boolean => this.#canSeal() && !NEEDS_ESCAPE.test(one);
+    const maskOfAll = (isWanted: boolean, markOf: (text: string) => string): Mask =>
+      new Mask(
+        [...credentials]
+          .filter((one) => isSealed(one) === isWanted)
+          .flatMap((one) => spellingsOf(one).map((text) => [text, markOf(text)] as const)),
+      );
+    const [sealing, mask] = [maskOfAll(true, this.#markOf), maskOfAll(false, () => MASKED)];
+    this.#runs.set(id, { credentials, sealing, mask, bodies: bodies ?? before?.bodies ?? false });
+    if (this.#runs.size > RUNS_MAX) this.#runs.delete(this.#runs.keys().next().value ?? '');
   }
 
   endRun(id: InvocationId): void {
@@ -197,18 +272,28 @@ export class Masking implements RunMasking {
   readonly inEvent = (entry: LogEntry): LogEntry => {
     const { at, kind, invocation, space, read, mergedAt, worker } = entry;
     const run = invocation === undefined ? undefined : this.#runs.get(invocation);
-    if (run === undefined && this.#current().recorded === undefined) return entry;
     const raw = entry.rawText();
-    const masks = this.#masksOf(run).filter((mask) => mask.mayBeIn(raw));
+    const masks = this.#masksOf(run).filter((mask) => mask.size > 0 && mask.mayBeIn(raw));
     const bodies =
       run?.bodies === true &&
       (kind === RUN_LINE || kind.startsWith('function.') || kind === 'invocation.finished');
-    if (masks.length === 0 && !bodies) return entry;
+    const mayChange = (text: string): boolean =>
+      bodies ||
+      masks.some((mask) => mask.mayBeIn(text)) ||
+      mayHaveCredential(text) ||
+      run?.sealing.mayBeIn(text) === true;
+    if (!mayChange(raw)) return entry;
+    const changes: Changes = {
+      ...{ masks, bodies },
+      seal: (json) => this.#sealIn(run, json),
+      hideJson: (json) => this.#hideJson(run, json),
+      hideText: (text) => this.#hideText(run, text),
+    };
     const entries = entriesOf(entry);
     const changed = entries.map((part) => {
       // Parsing is the main cost, and few events of a run line hold a credential.
-      if (!bodies && !masks.some((mask) => mask.mayBeIn(part.rawText()))) return undefined;
-      const partText = JSON.stringify(maskFields(part.event(), '', masks, bodies));
+      if (!mayChange(part.rawText())) return undefined;
+      const partText = JSON.stringify(maskFields(part.event(), '', changes));
       return partText === part.text() ? undefined : partText;
     });
     if (changed.every((partText) => partText === undefined)) return entry;
@@ -219,9 +304,18 @@ export class Masking implements RunMasking {
     return worker === undefined ? logEntry(at, { ...masked.event(), space }) : masked;
   };
 
+  /** Credentials are sealed, since a retry needs them. */
   inArguments(id: InvocationId, args: ArgumentMap): ArgumentMap {
-    const change = this.#valueChangeOf(id);
-    return change === undefined ? args : mapArguments(args, change);
+    const run = this.#runs.get(id);
+    const masks = this.#masksOf(run);
+    const change = (json: string): string =>
+      this.#sealIn(
+        run,
+        masks.reduce((text, mask) => mask.inJson(text), json),
+      );
+    return mapArguments(args, (json, name) =>
+      run !== undefined && isLeftOut(run, json) ? NOT_KEPT : underName(name, json, change),
+    );
   }
 
   dropsArguments(id: InvocationId, args: ArgumentMap): boolean {
@@ -235,54 +329,74 @@ export class Masking implements RunMasking {
 
   inAnswer(answer: InvocationAnswer): InvocationAnswer {
     const { invocation: id, failure, results } = answer;
-    const change = this.#valueChangeOf(id);
-    if (change === undefined) return answer;
-    const masks = this.#masksOf(this.#runs.get(id));
-    const hide = (text: string): string =>
-      masks.reduce((masked, mask) => mask.inText(masked, true), text);
+    const run = this.#runs.get(id);
+    const change = (json: string): string =>
+      run !== undefined && isLeftOut(run, json) ? NOT_KEPT : this.#hideJson(run, json);
     return {
       ...answer,
       results: new Map(Array.from(results, ([sink, json]) => [sink, json && change(json)])),
-      failure: failure && maskFailure(failure, hide),
+      failure: failure && maskFailure(failure, (text) => this.#hideText(run, text)),
     };
   }
 
   inJson(id: InvocationId, json: string): string {
-    return this.#masksOf(this.#runs.get(segmentOfId(id).run)).reduce(
-      (text, mask) => mask.inJson(text),
-      json,
-    );
+    return this.#hideJson(this.#runs.get(segmentOfId(id).run), json);
   }
 
   inText(id: InvocationId, text: string): string {
-    return this.#masksOf(this.#runs.get(segmentOfId(id).run)).reduce(
-      (one, mask) => mask.inText(one, true),
-      text,
+    return this.#hideText(this.#runs.get(segmentOfId(id).run), text);
+  }
+
+  sealIn(id: InvocationId, json: string): string {
+    return this.#sealIn(this.#runs.get(id), this.seal(json));
+  }
+
+  #hideJson(run: OfRun | undefined, json: string): string {
+    const masked = this.#masksOf(run).reduce((text, mask) => mask.inJson(text), json);
+    return maskCredentials(run?.sealing.inJson(masked) ?? masked);
+  }
+
+  #hideText(run: OfRun | undefined, whole: string): string {
+    const masked = this.#masksOf(run).reduce((text, mask) => mask.inText(text, true), whole);
+    return maskCredentials(
+      run === undefined ? masked : maskSealed(run.sealing.inText(masked, true)),
     );
   }
+
+  #sealIn(run: OfRun | undefined, json: string): string {
+    const sealed = replaceCredentials(json, this.#markOf);
+    return run?.sealing.inJson(sealed) ?? sealed;
+  }
+
+  #canSeal(): boolean {
+    return this.#secrets.sealer !== undefined && this.#maySeal();
+  }
+
+  /** During a rolling upgrade the value stays, and is masked when it is read. */
+  readonly #markOf = (value: string): string =>
+    (this.#canSeal() ? this.#secrets.sealer?.seal(value) : undefined) ?? value;
 
   dropsBodies(id: InvocationId): boolean {
     return this.#runs.get(segmentOfId(id).run)?.bodies === true;
   }
 
   /** For text that is saved, and that a function needs whole after a restart. {@link unseal} undoes it. */
-  readonly seal = (text: string): string => this.#current().seal?.inText(text) ?? text;
+  readonly seal = (text: string, parameter = ''): string =>
+    underName(parameter, this.#current().seal?.inText(text) ?? text, (one) =>
+      replaceCredentials(one, this.#markOf),
+    );
+
+  readonly sealCredential = (value: string): string =>
+    replaceCredential(this.#current().seal?.inText(value) ?? value, this.#markOf);
 
   readonly unseal = (sealed: string): string =>
     this.#current().unseal.reduce(
       (text, [value, mark]) => text.replaceAll(mark, () => value),
-      sealed,
+      this.#secrets.sealer?.unseal(sealed) ?? sealed,
     );
 
   #masksOf(run: OfRun | undefined): readonly Mask[] {
     return [this.#current().recorded, run?.mask].filter((mask) => mask !== undefined);
-  }
-
-  #valueChangeOf(id: InvocationId): ((json: string) => string) | undefined {
-    const run = this.#runs.get(id);
-    if (run?.bodies === true) return () => NOT_KEPT;
-    if (this.#masksOf(run).length === 0) return undefined;
-    return (json) => (run !== undefined && isLeftOut(run, json) ? NOT_KEPT : this.inJson(id, json));
   }
 
   #current(): Masks {

@@ -22,11 +22,14 @@ import {
 } from '@stormglass/core';
 import { signedPlaceholders } from '@stormglass/node';
 import { FetchError } from '../base/fetch-error.ts';
+import { Sealer } from './sealer.ts';
 
 /** Encrypts the values. A value opens only with the `context` that it was encrypted for. */
 interface Cipher {
   /** Whether this machine has the kept key, if there is one. */
   readonly isCurrent: boolean;
+  /** The variable `SECRETS_KEY`. */
+  readonly givenKey?: string | undefined;
   whenCurrent(): Promise<Failure | undefined>;
   encrypt(value: string, context: string): Promise<Result<Uint8Array<ArrayBuffer>>>;
   decryptNow(encrypted: Uint8Array, context: string): Result<string>;
@@ -78,6 +81,8 @@ interface Opening {
 
 export class Secrets {
   readonly placeholderOf: (name: string) => string;
+  /** Its key needs no file, so a restored backup can continue its waiting runs. */
+  readonly sealer: Sealer;
   readonly #table: Table<SecretRecord>;
   readonly #cipher: Cipher;
   readonly #space: string;
@@ -91,6 +96,10 @@ export class Secrets {
     this.#table = new Table(cluster, TABLES.secrets);
     this.#cipher = cipher;
     this.#space = cluster.space;
+    this.sealer = new Sealer(() => {
+      const own = `${cluster.signer.placeholderKey} ${this.#space}`;
+      return cipher.givenKey === undefined ? [own] : [`${own} ${cipher.givenKey}`, own];
+    });
     this.placeholderOf = (name) =>
       signedPlaceholders(cluster.signer.placeholderKey)(this.#space, name);
   }

@@ -4,6 +4,7 @@
  * may ask it for a restart.
  */
 import {
+  asData,
   callAddress,
   type CallId,
   droppable,
@@ -62,6 +63,7 @@ import { UseMeter } from './use-meter.ts';
 import { Utilisation } from './utilisation.ts';
 import { otherKeyPathOf } from './attempt/call-keys.ts';
 import { RepeatableCall } from './attempt/repeatable-call.ts';
+import { receiptOfLostWork } from '../gateway/judge/receipts.ts';
 
 /** The requests whose replies may take any time. */
 const WAITING_REQUESTS = new Set<CloudRequest['type']>(['sleep', 'recv', 'fetch', 'chunk']);
@@ -144,6 +146,9 @@ interface CallInput {
 
 /** The failures of a request that was not sent and has no substitute response. */
 const UNSENT: ReadonlySet<Failure['type']> = new Set(['request-held', 'retry-does-not-fit']);
+
+/** `waitUntil` begins its errors with this (functions/src/javascript/platforms/background.ts). */
+const LOST_WORK = 'A promise of waitUntil ';
 
 export class CallRunner {
   readonly meter = new UseMeter();
@@ -280,6 +285,8 @@ export class CallRunner {
     const { local, spec, before } = run;
     const { id, sources, timer } = spec;
     const keys = sources.flatMap((source) => ('ref' in source ? [source.ref] : []));
+    const asStored = (value: string | undefined) =>
+      value && local.start.isOfEndpoint === true ? asData(value) : value;
     if (keys.length === 0) {
       const values = sources.map((source) => ('ref' in source ? undefined : source.value));
       this.#call(run, before, { values });
@@ -302,7 +309,7 @@ export class CallRunner {
       this.#cloud.withArgumentValues(local, result, keys, (read) => {
         const found = read.values();
         const values = sources.map((source) =>
-          'ref' in source ? referredValue(source, found.next().value) : source.value,
+          'ref' in source ? referredValue(source, asStored(found.next().value)) : source.value,
         );
         const absent = absentReference(id.path, spec.definition.parameters, sources, values);
         if (absent === undefined) {
@@ -418,7 +425,11 @@ export class CallRunner {
             onWait();
           this.#onRequest(run, call, request, reply, line);
         },
-        log: (level, text) => call.traceBudget?.log(level, text),
+        log: (level, text) => {
+          if (level === 'error' && text.startsWith(LOST_WORK))
+            (call.receipts ??= []).push(receiptOfLostWork(call.path));
+          call.traceBudget?.log(level, text);
+        },
         finished: (outcome) => {
           run.isOver = true;
           // A message that the function did not await is still sent, unless the attempt restarts and will

@@ -52,6 +52,8 @@ export const runOptionsOf = (request: RunOptions): RunOptions =>
     on5xx: request.on5xx,
     on4xx: request.on4xx,
     failsOn4xx: request.failsOn4xx,
+    isQueued: request.isQueued,
+    missingId: request.missingId,
     isOfEndpoint: request.isOfEndpoint,
     stream: request.stream,
     watch: request.watch,

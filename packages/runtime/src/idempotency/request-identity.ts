@@ -110,10 +110,26 @@ export const READER_PART = '\nreader';
  */
 export const DELIVERY_PART = '\ndelivery';
 
+/**
+ * Also recorded but not compared, because the endpoint decides what follows: a digest of the query and the
+ * body. It begins with {@link OF_DECLARED_ID} if the key is an id that the sender gives to its deliveries.
+ */
+export const CONTENT_PART = '\ncontent';
+export const OF_DECLARED_ID = 'id ';
+
+export const hasDeclaredId = ({ digests }: RequestIdentity): boolean =>
+  digests.get(CONTENT_PART)?.startsWith(OF_DECLARED_ID) === true;
+
+/** False if the content of either request is unknown. */
+export function hasOtherContent(a: RequestIdentity, b: RequestIdentity): boolean {
+  const [first, second] = [a, b].map(({ digests }) => digests.get(CONTENT_PART));
+  return first !== undefined && second !== undefined && first !== second;
+}
+
 /** The parts in which two requests with one key differ, sorted; empty for the same request. */
 export const differingParts = (a: RequestIdentity, b: RequestIdentity): readonly string[] =>
   [...new Set([...a.digests.keys(), ...b.digests.keys()])]
-    .filter((part) => part !== READER_PART && part !== DELIVERY_PART)
+    .filter((part) => part !== READER_PART && part !== DELIVERY_PART && part !== CONTENT_PART)
     .filter((part) => a.digests.get(part) !== b.digests.get(part))
     .toSorted();
 
@@ -179,7 +195,7 @@ export function factOf(answer: InvocationAnswer): InvocationAnswer {
 }
 
 /** The HTTP status with which an endpoint sends these results; `undefined` if there is no result. */
-function responseStatusOf({ results, responder }: InvocationAnswer): number | undefined {
+export function responseStatusOf({ results, responder }: InvocationAnswer): number | undefined {
   const response = responseAmong(results, responder);
   const [first, second] = response === undefined ? results : [response];
   if (second === undefined && first?.[1] === undefined) return undefined;

@@ -14,6 +14,10 @@ const ADDITIONS = {
     reason:
       'An older machine runs at lww by default, so the level of a run would depend on the load balancer.',
   },
+  'sealed-credentials': {
+    protocol: 30,
+    reason: 'An older controller would give a function the encrypted form of a credential.',
+  },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
 export type Addition = keyof typeof ADDITIONS;

@@ -14,4 +14,8 @@ export const responseRules = {
   on4xx: rule,
   /** Beside `on4xx`: the trigger has not asked for the rollback, so a run that would lose writes fails. */
   failsOn4xx: z.literal(true).optional(),
+  /** The caller has had its 202, so nobody hears an error response. */
+  isQueued: z.literal(true).optional(),
+  /** The request has no value at this path, which names its deliveries. So the run must not write or send. */
+  missingId: z.string().optional(),
 };

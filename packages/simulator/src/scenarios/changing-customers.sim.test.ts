@@ -158,7 +158,7 @@ test("[FIT2] a request that waits for the repeat guard does not leave once its n
   // In the retry, the request for ann waits while its neighbour fails. The next try finds ben again.
   const shape = { ...callees(PAY, true), readsAnew: true, hasRetry: true };
   const customers = [
-    ['ann', 'cy'],
+    ['ann', 'cy', 'dan'],
     ['ben', 'cy'],
   ];
   const runs = [run(['ben', 'cy'], 100), { ...run([]), customers }];
@@ -330,7 +330,7 @@ test.each(['redirect to 404', 'redirect away'])(
 );
 
 test.each([
-  [undefined, ['ben']],
+  [undefined, ['ann', 'ben']],
   ['own', ['ann', 'ben']],
 ])(
   '[FIT1] an equal charge under another own key is never silent, with the setting %s',

@@ -46,6 +46,10 @@ export class Cipher {
     if (deps.givenKey !== undefined) this.#keyOf(deps.givenKey);
   }
 
+  get givenKey(): string | undefined {
+    return this.#deps.givenKey;
+  }
+
   follow(signal: AbortSignal): void {
     this.#table.follow(signal);
   }

@@ -41,7 +41,7 @@ test('a run continues its caller’s trace, with a span for each node and events
     await send(
       'POST',
       '/api/v1/dags/composition/invocations',
-      { arguments: { inc: { x: { $ref: 'price' } } }, store: 'total' },
+      { references: { inc: { x: 'price' } }, store: 'total' },
       { traceparent: `00-${TRACE}-${PARENT}-01` },
     );
   });

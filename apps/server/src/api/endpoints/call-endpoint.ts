@@ -11,15 +11,23 @@ import {
   responseRulesOf,
   warningsOfIgnored,
 } from '@stormglass/control';
-import { type Failure, type FunctionDefinition, isAdapted, succeed } from '@stormglass/core';
+import {
+  asData,
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  isAdapted,
+  succeed,
+} from '@stormglass/core';
 import type { Timers } from '@stormglass/runtime';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { onRunOf } from '../../http/awaited-run.ts';
 import type { BodyCodec } from '../../http/body-codec.ts';
 import { onCloseOf } from '../../http/on-close.ts';
-import type { Content, ContentToRead } from '../../http/read-content.ts';
+import { type Content, type ContentToRead, kindOfContent } from '../../http/read-content.ts';
 import { inTraceOf, traceparentOf } from '../../http/traceparent.ts';
 import type { MachineTracing } from '../../adapters/telemetry/machine-tracing.ts';
+import { apiKeySecretsIn } from './api-key-headers.ts';
 import { headersForFunction } from './credentials.ts';
 import { type TriggerAddress, NOTHING_HERE } from './endpoint-address.ts';
 import {
@@ -28,9 +36,12 @@ import {
   isInBody,
   keyHeaderOf,
   maySeeReplay,
-  warningsOfMissingKey,
+  missingIdOf,
+  withContent,
+  withWebhookId,
 } from './endpoint-identity.ts';
 import { answersNull, getsInBase64, checkOlderAction, textTypeOf } from './handler-rules.ts';
+import { checkRepeat } from './other-content.ts';
 import { ADDRESS_HEADER, setPublicAddress } from './public-headers.ts';
 import { receiveBody } from './receive-body.ts';
 import {
@@ -133,29 +144,58 @@ function valuesOf(
   content: Content,
   event: (handler: FunctionDefinition) => string,
 ): PortValues {
-  const whole = lazily(() => requestText(parts, content));
+  const whole = lazily(() => asData(requestText(parts, content)));
   return ({ name, eventOf }) => {
     if (eventOf !== undefined) return event(eventOf);
     if (name === WHOLE_REQUEST) return whole();
     const param = parts.params.get(name);
     if (param !== undefined) return JSON.stringify(param);
-    return content.fields.get(name) ?? JSON.stringify(parts.query().get(name));
+    const field = content.fields.get(name);
+    return (field && asData(field)) ?? JSON.stringify(parts.query().get(name));
   };
+}
+
+/** How a body begins that has no fields, although its type says so. `curl -d` sends JSON as a form. */
+const WITHOUT_FIELDS = {
+  json: /^\s*[["\d]/u,
+  urlencoded: /^\s*[[{]/u,
+  multipart: /$^/u,
+  other: /\S/u,
+};
+
+/** Refuses a body that can fill no parameter, since the run would take its defaults in place of it. */
+function checkUnreadBody(
+  ports: readonly Port[],
+  valueOf: PortValues,
+  body: Buffer | undefined,
+  contentType = '',
+): Failure | undefined {
+  const beginning = body?.toString('latin1', 0, 64) ?? '';
+  if (beginning === '' || !WITHOUT_FIELDS[kindOfContent(contentType)].test(beginning))
+    return undefined;
+  const open = ports.filter(({ fixed, isClosed }) => fixed === undefined && isClosed === undefined);
+  if (open.some(({ name, eventOf }) => eventOf !== undefined || name === WHOLE_REQUEST))
+    return undefined;
+  const empty = open.filter((port) => valueOf(port) === undefined);
+  const { name: parameter } = empty.find(({ required }) => required) ?? empty[0] ?? {};
+  return parameter === undefined
+    ? undefined
+    : { type: 'missing-argument', detail: 'The body has no fields.', parameter };
 }
 
 export async function callEndpoint(
   deps: CallDependencies,
   address: TriggerAddress,
-  route: Route,
+  found: Route,
   response: ServerResponse,
 ): Promise<void> {
+  const route = withWebhookId(found, response.req);
   const { headers, httpVersion } = response.req;
   const { triggers, cluster, invocations } = address.services;
   const { kind, name: called } = route.trigger.target;
-  const isAsync = route.http.async === true;
   const refusal = invocations.checkBeforeReading(
     kind === 'dag' ? { dag: called } : { function: called },
-    !isAsync && (route.idempotencyPath ?? keyHeaderOf(response.req)) === undefined,
+    route.http.async !== true && (route.idempotencyPath ?? keyHeaderOf(response.req)) === undefined,
   );
   if (refusal !== undefined) {
     refuseRequest(response, refusal);
@@ -201,9 +241,10 @@ export async function callEndpoint(
         ? eventWith(read.raw, sentHeadersOf(response.req.rawHeaders, parts.headers()))
         : (getsInBase64(handler, headers['content-type']) ? inBase64 : asItCame)();
     const { consistency, name } = route.trigger;
-    return open.ok
-      ? fillPorts(open.value, valuesOf(parts, read, event), { consistency, trigger: name })
-      : open;
+    const valueOf = valuesOf(parts, read, event);
+    const unread = checkUnreadBody(ports, valueOf, body, headers['content-type']);
+    if (unread !== undefined) return fail(unread);
+    return open.ok ? fillPorts(open.value, valueOf, { consistency, trigger: name }) : open;
   };
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);
@@ -211,17 +252,23 @@ export async function callEndpoint(
   const keyed = { address, route, request: response.req, parts, content };
   const isSent = (name: string): boolean =>
     (content.ok && content.value.fields.has(name)) || parts.query().has(name);
-  const warnings = [...warningsOfIgnored(ports, isSent), ...warningsOfMissingKey(keyed)];
+  const warnings = warningsOfIgnored(ports, isSent);
+  const missingId = missingIdOf(keyed);
+  const apiKey = address.services.apiKeys.keyForTrigger(apiKeySecretsIn(headers), route.trigger);
+  // The sender of a request without its id must hear how that ends, and a handshake needs its response.
+  const isAsync = route.http.async === true && missingId === undefined;
   const withRules = bound.ok
     ? succeed({
         ...bound.value,
         usesUpKey: isSuccess,
+        ...(apiKey && { related: { apiKey: `${apiKey.id} ${apiKey.name}` } }),
         ...responseRulesOf(route.trigger),
+        ...(missingId !== undefined && { missingId, isQueued: undefined }),
         ...(warnings.length > 0 && { warnings }),
       })
     : bound;
   const submitted = await address.use(async () => {
-    const identity = await resolveIdentity(keyed);
+    const resolved = await resolveIdentity(keyed);
     const options = {
       onClose: onCloseOf(response.req),
       onRun: onRunOf(response.req),
@@ -229,30 +276,35 @@ export async function callEndpoint(
       failureOf: (failure: Failure, isVoid: boolean) =>
         open.ok ? failureOfCall(failure, open.value, route.trigger.name, isVoid) : failure,
     };
-    if (!identity.ok) return identity;
+    if (!resolved.ok) return resolved;
+    const identity = resolved.value && withContent(resolved.value, keyed, body);
     const request =
-      withRules.ok && identity.value !== undefined
-        ? succeed(asDelivery(withRules.value, identity.value, route.http.stableKeys === true))
+      withRules.ok && identity !== undefined
+        ? succeed(asDelivery(withRules.value, identity, route.http.stableKeys === true))
         : withRules;
+    const { unrecorded } = options;
+    const checked = (made: Parameters<typeof checkRepeat>[1]) =>
+      identity === undefined ? made : checkRepeat({ address, identity, request, unrecorded }, made);
     if (isAsync) {
       const delivery = {
         address,
         timers: deps.timers,
         digestOf: () => digestOfRequest(parts, body),
       };
-      return submitQueued(delivery, request, identity.value, { unrecorded: options.unrecorded });
+      return checked(await submitQueued(delivery, request, identity, { unrecorded }));
     }
     const mayBeEarly = ports.some(({ eventOf }) => isAdapted(eventOf?.runsAs));
-    const made = await (route.http.stream === true || mayBeEarly
+    const sent = await (route.http.stream === true || mayBeEarly
       ? submitStreamed(
           { address, route, response, timers: deps.timers },
           request,
-          identity.value,
+          identity,
           options,
         )
-      : invocations.submit(request, identity.value, false, options));
-    if (!made.ok || made.value.status !== 'replayed' || identity.value === undefined) return made;
-    const isShown = await maySeeReplay({ address, route }, identity.value);
+      : invocations.submit(request, identity, false, options));
+    const made = identity === undefined ? sent : await checked(sent);
+    if (!made.ok || made.value.status !== 'replayed' || identity === undefined) return made;
+    const isShown = await maySeeReplay({ address, route }, identity);
     return isShown ? made : succeed({ status: 'withheld', answer: made.value.answer } as const);
   });
   if (!submitted.ok) refuseRequest(response, submitted.failure);

@@ -7,9 +7,6 @@ import { bearerOf } from '../../access/sign-ins.ts';
 import { ENDPOINT_HEADER } from '../forwarding/destination.ts';
 import { ADDRESS_HEADER } from './public-headers.ts';
 
-/** The headers that may have a secret. */
-export const CREDENTIAL_NAME = /auth|token|secret|key|password/u;
-
 /** A browser sends a cookie without a name as its value, so `=stormglass=x` counts too. */
 const STUDIO_COOKIE = /^[\s=]*stormglass(?:-\d+)?\s*=/u;
 

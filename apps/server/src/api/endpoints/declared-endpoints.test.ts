@@ -77,9 +77,9 @@ test('cloud.commit() keeps what must stay under a refusal, and a request without
   await shop.put('/outbound-hosts', { hosts: [mail.host] });
   const signIn = `async (cloud) => {
     await cloud.update('failures', (count = 0) => count + 1);
+    await fetch('${mail.url}', { method: 'POST' });
     await cloud.commit();
     await cloud.update('sessions', (count = 0) => count + 1);
-    await fetch('${mail.url}', { method: 'POST' });
     return { statusCode: 401 };
   }`;
   const base = await shop.serve('sign-in', signIn, { rollbackOn4xx: true });
@@ -97,6 +97,7 @@ test('cloud.commit() keeps what must stay under a refusal, and a request without
   expect(await shop.warningsOf(answers[0].headers['x-invocation-id'])).toEqual([]);
   expect(await shop.warningsOf(headers['x-invocation-id'])).toEqual([
     expect.stringContaining('already sent an unsafe request'),
+    expect.stringContaining('none of the calls that received its response committed'),
   ]);
 });
 
@@ -159,8 +160,10 @@ test('an endpoint with async queues what its limit would refuse, and runs each d
     ...Array(5).fill('succeeded'),
     'rolled-back',
   ]);
-  expect(await Promise.all(ids.map(deliver))).toMatchObject(
-    first.map(({ json }) => ({ status: 202, json, headers: { 'idempotent-replayed': 'true' } })),
+  expect(await Promise.all(ids.slice(0, 5).map(deliver))).toMatchObject(
+    first
+      .slice(0, 5)
+      .map(({ json }) => ({ status: 202, json, headers: { 'idempotent-replayed': 'true' } })),
   );
   expect((await shop.get('keys/sent')).value.toSorted()).toEqual(ids.slice(0, 5));
   const recorded = JSON.stringify([ends, await shop.get(`invocations/${runs[0]}/trace`)]);

@@ -10,7 +10,7 @@ import { isResumeLink, waitOfLink } from './link-address.ts';
 /** The services that a request to a trigger needs. The test kit has them too. */
 export interface TriggerServices extends Pick<
   SpaceServices,
-  'triggers' | 'apiKeys' | 'catalog' | 'invocations'
+  'triggers' | 'apiKeys' | 'catalog' | 'invocations' | 'runs'
 > {
   readonly cluster: ControlCluster &
     Pick<SpaceServices['cluster'], 'refusedRequests'> & {

@@ -9,9 +9,11 @@ import type { IncomingMessage } from 'node:http';
 import { lastingMsOf } from '@stormglass/control';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
 import {
+  CONTENT_PART,
   ENDPOINT_KEY_PREFIX,
   identifyRequest,
   isFact,
+  OF_DECLARED_ID,
   READER_PART,
   type RequestIdentity,
 } from '@stormglass/runtime';
@@ -64,20 +66,44 @@ function sentKeyOf({
   return succeed(content.ok ? content.value.key : undefined);
 }
 
-/**
- * The warning for a request that lacks the key at which its trigger looks, so that each repeat of it runs.
- */
-export function warningsOfMissingKey(keyed: KeyedRequest): string[] {
+/** The trigger's `idempotencyKey`, if the request has no value there. */
+export function missingIdOf(keyed: KeyedRequest): string | undefined {
   const path = keyed.route.http.idempotencyKey;
   const sent = path === undefined ? undefined : sentKeyOf(keyed);
-  return sent?.ok === true && sent.value === undefined
-    ? [
-        `The request has no value at ${path}, the trigger's "idempotencyKey", so each repeat of it runs again.`,
-      ]
-    : [];
+  return sent?.ok === true && sent.value === undefined ? path : undefined;
 }
 
-/** Without digests, a request with the same key is the same request, whatever else differs. */
+const WEBHOOK_ID = 'webhook-id';
+
+/** The header of Standard Webhooks names a delivery, unless the trigger or the caller names another id. */
+export function withWebhookId(route: Route, request: KeyedRequest['request']): Route {
+  const isRead = request.method === 'GET' || request.method === 'HEAD';
+  const hasOther = (route.idempotencyPath ?? keyHeaderOf(request)) !== undefined;
+  return isRead || hasOther || !request.headers[WEBHOOK_ID]
+    ? route
+    : { ...route, idempotencyPath: ['headers', WEBHOOK_ID] };
+}
+
+const BOUNDARY = /^multipart\/.*;\s*boundary="?([^";]+)/iu;
+
+/** Adds a digest of the query and the body. A client draws a form's boundary anew for each repeat. */
+export function withContent(
+  { key, digests }: RequestIdentity,
+  { route, parts, request }: KeyedRequest,
+  body: Buffer = Buffer.alloc(0),
+): RequestIdentity {
+  const boundary = BOUNDARY.exec(request.headers['content-type'] ?? '')?.[1];
+  const bytes = boundary
+    ? Buffer.from(body.toString('latin1').replaceAll(boundary, ''), 'latin1')
+    : body;
+  const digest = createHash('sha256')
+    .update(`${parts.queryText}\n`)
+    .update(bytes)
+    .digest('base64url');
+  const kind = route.idempotencyPath === undefined ? '' : OF_DECLARED_ID;
+  return { key, digests: new Map(digests).set(CONTENT_PART, kind + digest) };
+}
+
 const identityWith = (key: string): RequestIdentity => ({ key, digests: new Map() });
 
 /** `undefined` for a request without a key. Rejects with a `StoreRefusal` if a record is damaged. */

@@ -20,7 +20,7 @@ const COUNT = `async (cloud) => {
 
 const WATCH = `async (keys, cloud, result = null) => {
   await cloud.watch(keys.split(','));
-  return result;
+  return result && { ...result };
 }`;
 
 async function watchesIn({ send }: TestApp): Promise<number> {
@@ -316,7 +316,7 @@ test('a result becomes the response, and a failure tells nothing of the code', a
     'f',
     `(value = undefined) => {
     if (value === 'throw') throw new Error('hidden');
-    return value;
+    return value?.statusCode ? { ...value } : value;
   }`,
   );
   const of = (value: unknown) => call(`${base}/f`, postJson({ value }));
@@ -413,11 +413,10 @@ test('the same idempotency key gets the first response, immediately and after a 
   const answers = await Promise.all([1, 2, 3].map((more) => hook(base, 7, more)));
   expect(answers.map(({ json }) => json)).toEqual([1, 1, 1]);
   expect((await hook(base, 8)).json).toBe(2);
-  expect((await hook(base, undefined)).json).toBe(3);
-  expect((await hook(base, undefined)).json).toBe(4);
+  expect((await hook(base, undefined)).status).toBe(400);
   const keyed = { 'idempotency-key': '7' };
-  expect((await call(`${base}/plain`, postJson({}, keyed))).json).toBe(5);
-  expect((await call(`${base}/plain`, postJson('{', keyed))).json).toBe(5);
+  expect((await call(`${base}/plain`, postJson({}, keyed))).json).toBe(3);
+  expect((await call(`${base}/plain`, postJson('{', keyed))).status).toBe(422);
   await first.app.close();
 
   await using second = await makeTestApp({

@@ -10,7 +10,7 @@ import type { BodyCodec } from '../../http/body-codec.ts';
 import { answerTrigger, pathsAt } from './answer-trigger.ts';
 import type { CallDependencies } from './call-endpoint.ts';
 import { type Address, addressOf, NOTHING_HERE, type Spaces } from './endpoint-address.ts';
-import { keyHeaderOf } from './endpoint-identity.ts';
+import { keyHeaderOf, withWebhookId } from './endpoint-identity.ts';
 import {
   answerLambda,
   isLambdaForMachine,
@@ -97,7 +97,8 @@ export class EndpointsApp {
     if (isLambda(address.value)) return isLambdaForMachine(address.value, request);
     const route = routeFor(pathsAt(address.value), request.method ?? '');
     if (isResumeLink(address.value) || needsController(address.value, route)) return false;
-    return route?.idempotencyPath === undefined && keyHeaderOf(request) === undefined;
+    const idPath = route && withWebhookId(route, request).idempotencyPath;
+    return idPath === undefined && keyHeaderOf(request) === undefined;
   };
 
   async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {

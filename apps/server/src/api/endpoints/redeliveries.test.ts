@@ -116,7 +116,7 @@ describe.each(Object.entries(ENDPOINTS))('an endpoint that drops repeats %s', (_
       expect([order, (await shop.shipped()) - before, await shop.toDo()]).toEqual([order, 1, 0]);
       expect(await shop.unretried()).toEqual([]);
       const keys = new Set(shop.keys.slice(sentBefore));
-      if (hasAllOrders) expect([order, keys.size]).toEqual([order, 1]);
+      expect([order, keys.size]).toEqual([order, 1]);
     }
     if (hasAllOrders) expect(new Set(shop.keys).size).toBe(ORDERS.length);
   });
@@ -139,8 +139,7 @@ test('a superseded run links to the redelivery, and only an explicit retry runs 
   const redelivery = idOf(await shop.deliver(200));
   const run = await shop.get(`invocations/${failed}`);
   expect([run.status, run.supersededBy, run.group]).toEqual(['failed', redelivery, undefined]);
-  // Without `stableKeys` each delivery has its own keys.
-  expect(shop.keys.map((key) => key.slice(0, -25))).toEqual([failed, redelivery]);
+  expect(shop.keys.map((key) => key.slice(0, -25))).toEqual([failed, failed]);
   expect(await shop.retry(200, failed, { unlessSuperseded: true })).toMatchObject({
     status: 409,
     type: 'already-handled',
@@ -220,15 +219,14 @@ test.each([
   ['queued', { async: true }, false],
   ['in a DAG with a wait', {}, true],
 ])(
-  'a failed delivery that is %s keeps its key, and its retries ship once',
+  'a failed delivery that is %s leaves its key to a redelivery, which has its keys',
   async (_, http, waits) => {
     await using shop = await startShop({ ...BY_FIELD, ...http }, { waits });
     await shop.deliver(500);
     const [failed = ''] = await shop.unretried();
-    await shop.deliver(200);
     await shop.retry(500, failed);
     expect(await shop.shipped()).toBe(0);
-    await shop.retry(200, failed);
+    await shop.deliver(200);
     await shop.deliver(200);
     expect([await shop.shipped(), await shop.toDo(), new Set(shop.keys).size]).toEqual([1, 0, 1]);
   },

@@ -4,17 +4,15 @@
  */
 import querystring from 'node:querystring';
 import type { Unrecorded } from '@stormglass/control';
-import type { Failure } from '@stormglass/core';
+import { type Failure, isCredentialName } from '@stormglass/core';
 import type { Content } from '../../http/read-content.ts';
-import { cookiesOf, CREDENTIAL_NAME } from './credentials.ts';
+import { cookiesOf } from './credentials.ts';
 import type { TriggerServices } from './endpoint-address.ts';
 import type { RequestParts } from './request-values.ts';
 import type { Route } from './route-table.ts';
 
 type Secrets = TriggerServices['secrets'];
 
-/** The history masks these headers, and the cookies. */
-const MASKED_HEADERS = ['authorization', 'proxy-authorization', 'x-api-key'];
 const CREDENTIAL = /^(?<scheme>\S+ +)?(?<token>.*)$/u;
 /** A shorter part of a header, such as the value of `theme=dark`, is masked only with the rest. */
 const PART_LENGTH_MIN = 8;
@@ -45,7 +43,7 @@ export function replaceSecrets(headers: Map<string, string>, secrets: Secrets): 
     return secret === undefined ? text : secrets.placeholderOf(secret.name);
   };
   for (const [name, value] of headers) {
-    if (!CREDENTIAL_NAME.test(name) || name === 'idempotency-key') continue;
+    if (!isCredentialName(name, 'header') || name === 'cookie') continue;
     const { scheme, token, basic } = partsOfCredential(value);
     const pair = basic?.join(':') ?? '';
     const newPair =
@@ -89,11 +87,11 @@ export function unrecordedOf(
   sent: Readonly<Record<string, unknown>>,
   { http: { keepBodies = true } }: Route,
 ): Unrecorded | undefined {
-  if (keepBodies && !('cookie' in sent) && !MASKED_HEADERS.some((name) => name in sent))
-    return undefined;
+  const names = Object.keys(sent).filter((name) => isCredentialName(name, 'header'));
+  if (keepBodies && names.length === 0) return undefined;
   const headers = request.headers();
   const cookies = cookiesOf(headers);
-  const values = MASKED_HEADERS.flatMap((name) => headers.get(name) ?? []);
+  const values = names.flatMap((name) => (name === 'cookie' ? [] : (headers.get(name) ?? [])));
   const hasTooMany = cookies.length > COOKIES_MAX;
   const searched = hasTooMany ? [cookies.join('; ')] : cookies;
   const parts = [

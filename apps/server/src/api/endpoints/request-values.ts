@@ -3,8 +3,9 @@
  */
 import { randomUUID } from 'node:crypto';
 import { type Content, groupFields } from '../../http/read-content.ts';
-import { cookiesOf, CREDENTIAL_NAME } from './credentials.ts';
+import { cookiesOf } from './credentials.ts';
 import type { Route } from './route-table.ts';
+import { isCredentialName } from '@stormglass/core';
 
 export interface RequestParts {
   readonly method: string;
@@ -82,7 +83,9 @@ export function sentHeadersOf(
   return [...Map.groupBy(pairs, ({ name }) => name.toLowerCase())].flatMap(([lower, all]) => {
     const values = all.map(({ value }) => value);
     const isRepeated =
-      values.length > 1 && !CREDENTIAL_NAME.test(lower) && values.join(', ') === headers.get(lower);
+      values.length > 1 &&
+      !isCredentialName(lower, 'header') &&
+      values.join(', ') === headers.get(lower);
     return headers.has(lower) ? [[all[0]?.name, ...(isRepeated ? [values] : [])]] : [];
   });
 }

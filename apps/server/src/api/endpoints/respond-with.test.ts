@@ -41,10 +41,9 @@ test.each([
   expect((await shop.get('keys/event')).value).toEqual(event);
 });
 
-test('without the setting, the result is the response', async () => {
+test("without the setting, the request's body is data too", async () => {
   await using shop = await start({ nodes: [KEEP] });
-  expect((await shop.post({ statusCode: 404 })).status).toBe(404);
-  expect((await shop.get('keys/event')).value).toBeUndefined();
+  expect((await shop.post({ statusCode: 404 })).status).toBe(200);
 });
 
 test.each([

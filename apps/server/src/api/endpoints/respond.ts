@@ -258,6 +258,10 @@ export function respondWithRun(
     refuse(response, 'invalid-request', detail, { parameter, invocation });
     return;
   }
+  if (failure?.type === 'invalid-idempotency-key') {
+    refuse(response, failure.type, failure.detail, { invocation });
+    return;
+  }
   if (failure !== undefined && !hasResponse(answer)) {
     const isPassing = problemTypes[failure.type].status === 503;
     const detail = isPassing ? TRY_AGAIN : `The run ${invocation} failed. Its history says why.`;

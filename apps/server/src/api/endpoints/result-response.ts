@@ -2,7 +2,12 @@
  * Turns the result of a run into an HTTP response.
  */
 import { isRecord } from '@stormglass/control';
-import { headOfResponse, mayDescribeResponse, type UnusableResponse } from '@stormglass/core';
+import {
+  headOfResponse,
+  mayDescribeResponse,
+  plainlySpelled,
+  type UnusableResponse,
+} from '@stormglass/core';
 import { isStudioCookie } from './credentials.ts';
 import { END_EVENT, EVENT_STREAM_HEADERS, eventText } from './server-sent-events.ts';
 
@@ -57,7 +62,7 @@ export function responseOfData(text: string): ResultResponse {
   if (text === '') return { status: 204, headers: new Map(), body: '' };
   // Most results are plain JSON, which is sent without being parsed.
   const isPlain = !text.startsWith('"') && !text.startsWith('{"$bytes":');
-  return isPlain ? typed(JSON_TYPE, text) : responseOfValue(JSON.parse(text), text);
+  return isPlain ? typed(JSON_TYPE, plainlySpelled(text)) : responseOfValue(JSON.parse(text), text);
 }
 
 /** Like {@link responseOfData}, unless the result describes a response. */
@@ -68,7 +73,8 @@ export function responseOfResult(text: string, textType = TEXT): ResultResponse 
     : responseOfData(text);
 }
 
-export const responseOfSinks = (text: string): ResultResponse => typed(JSON_TYPE, text);
+export const responseOfSinks = (text: string): ResultResponse =>
+  typed(JSON_TYPE, plainlySpelled(text));
 
 export const responseOfEvents = (values: readonly unknown[]): ResultResponse => ({
   status: 200,

@@ -336,14 +336,15 @@ test('a string is read in the charset that it states, and its bytes can be signe
   });
 });
 
-test('an idempotency key is found behind brackets, and a request without one is warned of', async () => {
+test('an idempotency key is found behind brackets, and a request without one writes nothing', async () => {
   await using shop = await start();
   const count = `(cloud) => cloud.update('count', (n = 0) => n + 1)`;
   const base = await shop.serve('hook', count, { idempotencyKey: 'request.body.events[0].id' });
   const post = (body: object) => call(`${base}/hook`, postJson(body));
   const [first, again] = [await post({ events: [{ id: 7 }] }), await post({ events: [{ id: 7 }] })];
   expect([first.json, again.json, await shop.warningsOf(first)]).toEqual([1, 1, []]);
-  expect(await shop.warningsOf(await post({ event: { id: 7 } }))).toEqual([
-    expect.stringContaining('no value at request.body.events[0].id'),
-  ]);
+  expect(await post({ event: { id: 7 } })).toMatchObject({
+    status: 400,
+    text: expect.stringContaining('no value at request.body.events[0].id'),
+  });
 });

@@ -11,7 +11,7 @@ import {
   type Up,
 } from '@stormglass/contract';
 import { type EventLog, maskLinks } from '@stormglass/control';
-import type { InvocationId } from '@stormglass/core';
+import { type InvocationId, maskSealed } from '@stormglass/core';
 import type { TrafficFeed } from '@stormglass/history';
 import { turns } from '@stormglass/node';
 import { Lane } from '@stormglass/runtime';
@@ -290,7 +290,7 @@ class LiveConnection {
   #send(whole: string): void {
     const text = this.#caller.tokenRole === 'read' ? maskLinks(whole) : whole;
     // Only images are compressed: they are large and rare, while events would cost CPU for every viewer.
-    this.#socket.send(text, { compress: isImageFrame(text) }, (error) => {
+    this.#socket.send(maskSealed(text), { compress: isImageFrame(text) }, (error) => {
       // The frame has left the buffer, so there may be room for more.
       if ((error === undefined || error === null) && !this.#isTurnPlanned) this.pump();
     });

@@ -44,7 +44,7 @@ export function bodyTooLarge({ headers, routeOptions }: FastifyRequest): Failure
   const remedy =
     routeOptions.url?.endsWith('/bundles') === true
       ? BUNDLE_REMEDY
-      : 'PUT large values into keys in parts, and pass {"$ref": key}.';
+      : 'PUT large values into keys in parts, and name those in "references".';
   return { type: 'body-too-large', detail: `${limit}${came && `, ${came}`}. ${remedy}` };
 }
 

@@ -18,7 +18,7 @@ test.each(['lww', 'causal'])('at %s, only a put changes a hot value', async (con
   await server.send('PUT', '/api/v1/keys/k', { value });
   const seen: string[] = [];
   for (const step of ['read', 'read', 'put', 'read', 'read']) {
-    const body = { arguments: { step, given: { $ref: 'k' } }, consistency };
+    const body = { arguments: { step }, references: { given: 'k' }, consistency };
     const answer = await server.send('POST', '/api/v1/functions/change/invocations', body);
     seen.push(answer.json().result.join(''));
   }

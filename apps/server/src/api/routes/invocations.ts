@@ -16,12 +16,13 @@ import {
   boundsOf,
   effectsOf,
   hasRunEnded,
-  parseArchived,
-  type RunRecord,
+  mapInSlices,
   memberOfConcern,
   membersOf,
+  parseArchived,
+  type RunRecord,
 } from '@stormglass/control';
-import { segmentIdOf } from '@stormglass/core';
+import { maskCredentials, mayHaveCredential, segmentIdOf } from '@stormglass/core';
 import * as z from 'zod';
 import {
   type HttpAnswer,
@@ -52,6 +53,8 @@ import { loadGraph, loadSources } from './run-program.ts';
 import { loadWaits } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
 import { actorOf } from '../../access/sign-ins.ts';
+import { turns } from '@stormglass/node';
+import { loadWrittenSince } from './written-since.ts';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
@@ -114,6 +117,15 @@ async function statusAfter(
   );
 }
 
+/** An older record may have credentials as they came. */
+async function shownEvents(pieces: readonly string[]): Promise<readonly string[]> {
+  const mayChange = (text: string): boolean => mayHaveCredential(text) || text.includes('[sealed ');
+  if (!(await mapInSlices(turns, pieces, mayChange)).includes(true)) return pieces;
+  const events: readonly object[] = JSON.parse(pieces.join(''));
+  const texts = await mapInSlices(turns, events, (event) => maskCredentials(JSON.stringify(event)));
+  return ['[', texts.join(), ']'];
+}
+
 function traceRoute(context: ServerContext): Endpoint {
   const { catalog, cluster, runs } = context;
   return queryEndpoint({
@@ -148,7 +160,11 @@ function traceRoute(context: ServerContext): Endpoint {
           edges,
           ...ofKeys,
         });
-        return jsonText(200, [`${head.slice(0, -1)},"events":`, ...events, '}']);
+        return jsonText(200, [
+          `${head.slice(0, -1)},"events":`,
+          ...(await shownEvents(events)),
+          '}',
+        ]);
       }),
   });
 }
@@ -180,7 +196,7 @@ function requestRoute(context: ServerContext): Endpoint {
         );
         return text === undefined
           ? refuse(problemFor('not-found', NO_REQUEST))
-          : jsonText(200, [text]);
+          : jsonText(200, [maskCredentials(text)]);
       }),
   });
 }
@@ -210,7 +226,9 @@ function responseRoute(context: ServerContext): Endpoint {
         );
         if (text === undefined) return refuse(problemFor('not-found', NO_RESPONSE));
         const { digest, ...response } = parseArchived(text) ?? {};
-        return jsonText(200, [digest === undefined ? text : JSON.stringify(response)]);
+        return jsonText(200, [
+          maskCredentials(digest === undefined ? text : JSON.stringify(response)),
+        ]);
       }),
   });
 }
@@ -294,12 +312,13 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       },
       problems: ['invocation-not-found'],
       handle: (input) =>
-        withRun(context, input, async (run) =>
-          jsonText(
-            200,
-            JSON.stringify(effectsOf(run.id, await loadFamily(context, run, true), isHarmless)),
-          ),
-        ),
+        withRun(context, input, async (run) => {
+          const family = await loadFamily(context, run, true);
+          const { events = [] } = family.runs.find((one) => one.run.id === run.id) ?? {};
+          const writtenSince = await loadWrittenSince(context, run, events);
+          const effects = { ...effectsOf(run.id, family, isHarmless), writtenSince };
+          return jsonText(200, maskCredentials(JSON.stringify(effects)));
+        }),
     }),
     endpoint({
       method: 'GET',

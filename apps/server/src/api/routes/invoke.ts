@@ -42,6 +42,7 @@ import { loadFamily } from './run-family.ts';
 import type { ServerContext } from './server-context.ts';
 import { checkTokenRole } from '../../access/role-needed.ts';
 import { actorOf } from '../../access/sign-ins.ts';
+import { withReferences } from './with-references.ts';
 
 type Options = RunBody['options'] & { readonly draft?: SentDraft | undefined };
 type Kind = InvocationTarget['kind'];
@@ -170,11 +171,13 @@ const handlerOf =
   (input: EndpointInput, options: Options): HttpAnswer | Promise<HttpAnswer> => {
     const refusal = checkFields(input, options);
     if (refusal !== undefined) return refusal;
-    const { rawQuery, rawBody } = input;
+    const raw = withReferences(kind, input.rawBody);
+    if (!raw.ok) return refuseFailure(raw.failure);
+    const { rawQuery } = input;
     const namesDryRun = typeof rawQuery === 'object' && rawQuery !== null && 'dryRun' in rawQuery;
     return namesDryRun || (options.draft ?? options.hold) !== undefined
-      ? invokeTrial(context, input, kind, options)
-      : invoke(context, input, kind, { raw: rawBody, options });
+      ? invokeTrial(context, { ...input, rawBody: raw.value }, kind, options)
+      : invoke(context, input, kind, { raw: raw.value, options });
   };
 
 const checkBeforeReading =
@@ -234,7 +237,7 @@ const answers = {
 };
 
 const description =
-  'An argument `{"$ref": key}` is read from the store before the function runs. The ' +
+  'A parameter in `references` gets the value of that key before the function runs. The ' +
   'definitions in `draft` take the place of the published ones for this run alone. A call ' +
   'may take ten minutes, but clients give up earlier (`fetch` of Node after 300 s): send ' +
   'long calls with `Prefer: respond-async` and poll their `Location`. The answer then comes ' +
@@ -281,7 +284,9 @@ async function invokeTogether(
   const drafted = options.draft && (await bindDraft(context, input, options.draft));
   if (drafted !== undefined && 'kind' in drafted) return drafted;
   const target = { kind: 'dag', name: input.param('name') } as const;
-  const bound = await bindRun(context, target, { raw: input.rawBody, options, drafted });
+  const raw = withReferences('dag', input.rawBody);
+  if (!raw.ok) return refuseFailure(raw.failure);
+  const bound = await bindRun(context, target, { raw: raw.value, options, drafted });
   if (!bound.ok) return refuseFailure(bound.failure);
   assert(!('newest' in bound.value), 'runs that start together retry nothing');
   const isSynchronous = !context.catalog.mayWait(bound.value.target, drafted?.definitions);

@@ -4,12 +4,13 @@
 import { invocationList, type RunGroup, runGroupList } from '@stormglass/contract';
 import { type Catalog, type CountedGroup, LISTED_LENGTH_MAX } from '@stormglass/control';
 import * as z from 'zod';
-import { json, jsonText } from '../../http/answer.ts';
+import { jsonText } from '../../http/answer.ts';
 import { type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
 import { pageQuery } from '../../http/page-query.ts';
 import { targetFilters } from './invocation-list.ts';
 import { statusText } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
+import { maskCredentials } from '@stormglass/core';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/groups';
@@ -64,7 +65,8 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
           with: added,
         });
         const shown = groups.slice(0, limit).map((group) => shownGroup(catalog, group));
-        return json(200, { groups: shown, omitted: groups.length - shown.length, ...totals });
+        const list = { groups: shown, omitted: groups.length - shown.length, ...totals };
+        return jsonText(200, maskCredentials(JSON.stringify(list)));
       },
     }),
     queryEndpoint({

@@ -459,7 +459,9 @@ test.each(['in a sub-DAG', 'from a key', 'from a mock'])(
       const body =
         how === 'from a mock'
           ? { mockResults: { due: list } }
-          : withList(how === 'from a key' ? { $ref: 'due' } : list);
+          : how === 'from a key'
+            ? { references: { all: { customer: 'due' } } }
+            : withList(list);
       return run({ rerun: { invocation }, ...body });
     };
     for (const list of [[CY, ANN, BEN], [BEN]])

@@ -4,6 +4,7 @@ export const CANCELLATION_PENDING = 'It was cancelled, and failed before that to
 
 const ADVICE: Readonly<Record<string, string>> = {
   'missed-resume': 'A value was dropped, so check the run that should have received it.',
+  'lost-work': 'Nobody else has heard of it, so fix the cause, and do that work again.',
 };
 
 /** The next step for this `type` in `needsPerson`, unless its message names that. */

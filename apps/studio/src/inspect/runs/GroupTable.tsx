@@ -1,5 +1,5 @@
 /** The rows of a group in *To do*: what tells them apart, and their buttons or their outcome. */
-import type { RunGroup } from '@stormglass/contract';
+import type { InvocationEffects, RunGroup } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress } from '../../base/address/addresses.ts';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
@@ -100,6 +100,27 @@ function noteOf(row: Row, isConcern: boolean): string | undefined {
   return row.wait === undefined ? whyLeftOut(row, { type: 'retry' }) : row.problem;
 }
 
+/** The run's requests, and the runs that have since written what it has read. */
+function Sent({
+  effects,
+  group,
+}: {
+  readonly effects: InvocationEffects;
+  readonly group: RunGroup;
+}) {
+  return (
+    <>
+      {sentText(effects, group)}
+      {effects.writtenSince?.map(({ key, invocation }) => (
+        <div key={key}>
+          <Link href={listedRunAddress({ invocation })}>Run {shortId(invocation)}</Link> then wrote{' '}
+          {key}
+        </div>
+      ))}
+    </>
+  );
+}
+
 interface GroupTableProps {
   readonly group: RunGroup;
   readonly rows: readonly Row[];
@@ -126,7 +147,7 @@ export function GroupTable({ group, rows, open, choose, act }: GroupTableProps) 
       ...(wait === undefined
         ? [
             effects && committedText(effects),
-            effects && sentText(effects, group),
+            effects && <Sent key="sent" effects={effects} group={group} />,
             isConcern ? RUN_WORDS[run.status] : effects && retriesText(effects),
           ]
         : [<TimeLeft key="left" wait={wait} />]),

@@ -25,7 +25,7 @@ export function MomentLink({ name, moment, isShort = false }: MomentLinkProps) {
   const writers = useRequest(['writers', name], () =>
     listInvocations(backend, { wrote: name, limit: WRITERS_MAX }),
   ).value?.invocations;
-  const run = writers?.find((writer) => writer.invocation === invocation) ?? { invocation };
+  const run = writers?.find((writer) => writer.invocation === invocation);
   if (dag === undefined && moment.function === undefined)
     return <>run {shortId(invocation)}, which is not kept</>;
   const who =
@@ -33,7 +33,8 @@ export function MomentLink({ name, moment, isShort = false }: MomentLinkProps) {
   return (
     <Link href={listedRunAddress(moment, { t: seq, key: name })} title="Open this moment in Step">
       {!isShort && `${who}, `}
-      {runLabelOf(run).text}
+      {runLabelOf(run ?? { invocation }).text}
+      {run?.apiKey && `, with the API key ${run.apiKey.name}`}
     </Link>
   );
 }

@@ -15,9 +15,10 @@ import {
   readMessage,
   readNothing,
   readOne,
+  readPassed,
   sendRequest,
-  writeLine,
   startTime,
+  writeLine,
 } from './host.ts';
 import { lattice } from './lattice.ts';
 import { noteCloud, takeLine } from './lines.ts';
@@ -308,7 +309,7 @@ function askOrThrow(
     values,
     (tag, reply) => {
       if (tag === 'threw') throw asThrown(callSite, reply[0] ?? '', reply[1] ?? '', reply[2]);
-      return readOne(tag, reply);
+      return readPassed(tag, reply);
     },
     line,
   );

@@ -32,6 +32,7 @@ import { refusalType } from './refusal.ts';
 import { beginCall, replaceSources, reportClock } from './repeatable.ts';
 import { thrownText } from './thrown.ts';
 import { awaitsUpdates } from './updates.ts';
+import { notePassed, spellResult } from './data-objects.ts';
 
 export { connectLeaves } from './decode.ts';
 export { abortCancelled } from './hang-up.ts';
@@ -124,7 +125,7 @@ function settleResult(slot: number, result: unknown): void {
   let text: string | undefined;
   try {
     if (isPutOff(slot, result)) return;
-    text = encode('The result', result);
+    text = spellResult(result, encode('The result', result));
   } catch (error) {
     if (!awaitsPrepared(slot, result, error)) settleThrown(slot, error);
     return;
@@ -167,7 +168,7 @@ function callArguments(
   for (let index = 0; index < texts.length; index += 1) {
     if (position === cloudPosition) position += 1;
     const text = texts[index];
-    values[position] = text === undefined ? undefined : decode(text);
+    values[position] = text === undefined ? undefined : notePassed(decode(text), text);
     position += 1;
   }
   if (cloudPosition !== -1) values[cloudPosition] = makeCloud(slot, id, callOrigin);
@@ -212,7 +213,7 @@ function call(
       return undefined;
     }
     if (isPutOff(slot, result)) return undefined;
-    const text = encode('The result', result);
+    const text = spellResult(result, encode('The result', result));
     reportClock();
     return text ?? true;
   } catch (error) {

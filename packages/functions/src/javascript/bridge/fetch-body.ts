@@ -13,6 +13,7 @@ import {
 } from './fetch-blob.ts';
 import { decodeForm, encodeForm, FormData } from './fetch-form.ts';
 import type { Headers } from './fetch-headers.ts';
+import { noteData } from './data-objects.ts';
 
 const { URLSearchParams } = globalThis;
 
@@ -162,7 +163,8 @@ export class Body {
   }
 
   async json(): Promise<unknown> {
-    return JSON.parse(textOfContent(await this.#take())) as unknown;
+    const text = textOfContent(await this.#take());
+    return noteData(JSON.parse(text), text);
   }
 
   async bytes(): Promise<Uint8Array> {

@@ -7,6 +7,7 @@ import { decode } from './decode.ts';
 import { format, shorten, TEXT_LENGTH_MAX } from './inspect.ts';
 import { apply, asArray, ErrorConstructor, list, PromiseConstructor } from './primordials.ts';
 import { asRefusal, refusal } from './refusal.ts';
+import { noteData, notePassed } from './data-objects.ts';
 
 /**
  * The host's synchronous reply to a request:
@@ -234,8 +235,12 @@ export function dropTicket(ticket: number): void {
 }
 
 function decodeOptional(text: string | undefined): unknown {
-  return text === undefined ? undefined : decode(text);
+  return text === undefined ? undefined : noteData(decode(text), text);
 }
+
+/** For the result of `cloud.invoke`. */
+export const readPassed: Read<unknown> = (_tag, texts) =>
+  texts[0] === undefined ? undefined : notePassed(decode(texts[0]), texts[0]);
 
 export const readOne: Read<unknown> = (_tag, texts) => decodeOptional(texts[0]);
 

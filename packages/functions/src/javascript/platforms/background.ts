@@ -5,6 +5,8 @@ import type { HandlerContext } from './serve.ts';
 
 /** The part of a call's time that is kept for returning its response, within these bounds. */
 const RESERVE = { share: 0.1, minMs: 50, maxMs: 500 };
+/** The executor knows these two errors by their first words, and puts the run into *To do*. */
+const REJECTED = 'A promise of waitUntil was rejected:';
 const OUT_OF_TIME =
   "A promise of waitUntil did not settle within the function's timeoutMs, and was abandoned.";
 
@@ -15,7 +17,7 @@ export class Background {
   readonly waitUntil = (promise: unknown): void => {
     this.#pending.push(
       Promise.resolve(promise).catch((error: unknown) => {
-        console.error(error);
+        console.error(REJECTED, error);
         this.#errors.push(error);
       }),
     );
@@ -44,7 +46,7 @@ export class Background {
     const reserveMs = Math.min(Math.max(leftMs * RESERVE.share, RESERVE.minMs), RESERVE.maxMs);
     const { promise: isLate, resolve } = Promise.withResolvers<boolean>();
     const timer = setTimeout(resolve, leftMs - reserveMs, true);
-    if ((await Promise.race([this.#drain(), isLate])) === true) console.warn(OUT_OF_TIME);
+    if ((await Promise.race([this.#drain(), isLate])) === true) console.error(OUT_OF_TIME);
     clearTimeout(timer);
   }
 }

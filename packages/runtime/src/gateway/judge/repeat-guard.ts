@@ -129,6 +129,7 @@ export class RepeatGuard {
       exactDigest: inContent.length === 0 ? undefined : digestOf(request),
       key: keyAtHost(host, isKeyless ? `\n${origin} ${this.#keylessRequests}` : text),
       isKeyless: isKeyless || undefined,
+      isOnce: request.once,
       keyPath,
       hasCallKey,
       idempotencyKeys,

@@ -50,6 +50,8 @@ export const keyedRequest = shownRequest.extend({
   key: z.string(),
   /** The request has no idempotency key, so the service cannot recognize a repeat. */
   isKeyless: z.boolean().optional(),
+  /** Later runs get its response too, until one of them commits it. */
+  isOnce: z.boolean().optional(),
   /** The path from which its call's key is derived, if that is not the call's own path. */
   keyPath: z.string().optional(),
   /** If the request is sent under an earlier request's idempotency key: the `key` that its call gave it. */

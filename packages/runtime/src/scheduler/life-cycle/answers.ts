@@ -35,6 +35,7 @@ import { keptFamily } from '../../protocol/values/family-keys.ts';
 import { NO_KEYED_REQUESTS } from '../../protocol/values/keyed-requests.ts';
 import { keptRequestLog, withSegmentRequests } from '../../protocol/values/request-log.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
+import { lostWorkIn } from '../../gateway/judge/receipts.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -189,8 +190,9 @@ export class Answers {
   }
 
   #receiptsOf(invocation: Invocation, committed: Session | undefined): string[] | undefined {
-    if (judgeTermsOf(invocation) === undefined) return undefined;
-    return [...(committed?.receipts?.keys() ?? [])];
+    const { receipts } = committed ?? {};
+    const hasLostWork = receipts !== undefined && lostWorkIn(receipts.keys()).length > 0;
+    return hasLostWork || judgeTermsOf(invocation) ? [...(receipts?.keys() ?? [])] : undefined;
   }
 
   #answerOf(
@@ -226,14 +228,16 @@ export class Answers {
       failure,
       workers,
     };
-    return request.sharesKey === true && leavesKeyFree(answer, committed)
+    return request.sharesKey === true &&
+      !attempt.commits.anyMayHaveWritten &&
+      leavesKeyFree(answer, committed)
       ? { ...answer, leavesKeyFree: true }
       : answer;
   }
 }
 
 /**
- * A retry that neither succeeds nor commits leaves the idempotency key unused, so that the sender's next
+ * A delivery that neither succeeds nor commits leaves the idempotency key unused, so that the sender's next
  * delivery can still run.
  */
 const leavesKeyFree = (answer: InvocationAnswer, committed: Session | undefined): boolean =>

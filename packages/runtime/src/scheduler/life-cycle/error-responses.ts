@@ -6,6 +6,7 @@
 import {
   errorResponseOf,
   type Failure,
+  hasChanges,
   type Key,
   localName,
   responderAmong,
@@ -16,19 +17,39 @@ import type { EventSink } from '../../ports/event-sink.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /**
- * Returns the run's error response, if the request rolls back in that status range. Plain data results are
- * always sent with status 200, and checkpoints with 202.
+ * Returns the run's error response. Plain data results are always sent with status 200, and checkpoints with
+ * 202.
  */
-function rolledBackResponse({ request, plan, attempt: { results } }: Invocation) {
-  if ((request.on5xx ?? request.on4xx) === undefined) return undefined;
-  if (results.checkpoint !== undefined) return undefined;
+function errorResponseIn({ request, plan, attempt: { results } }: Invocation) {
+  const isResponse = request.isOfEndpoint === true && request.isTokenBinding !== true;
+  if (
+    (!isResponse && (request.on5xx ?? request.on4xx) === undefined) ||
+    results.checkpoint !== undefined
+  )
+    return undefined;
   const values = results.values();
   const [node, value] =
     responseAmong(values, plan.responders && responderAmong(values, plan.responders)) ?? [];
   const error = value === undefined ? undefined : errorResponseOf(value);
-  if (error === undefined || request[`on${error.range}`] === undefined) return undefined;
-  return { node, range: error.range, sentence: `The response has ${error.what}` };
+  return error && { ...error, node, sentence: `The response has ${error.what}` };
 }
+
+/** Like {@link errorResponseIn}, if the request rolls back in that status range. */
+function rolledBackResponse(invocation: Invocation) {
+  const found = errorResponseIn(invocation);
+  return found && invocation.request[`on${found.range}`] !== undefined ? found : undefined;
+}
+
+/**
+ * The failure of a run that is about to write or send, although a repeat of its request would do so again.
+ */
+export const failureOfMissingId = ({ request: { missingId } }: Invocation): Failure | undefined =>
+  missingId === undefined
+    ? undefined
+    : {
+        type: 'invalid-idempotency-key',
+        detail: `The request has no value at ${missingId}, by which this endpoint recognizes a repeat.`,
+      };
 
 const KEYS_NAMED_MAX = 5;
 
@@ -44,9 +65,23 @@ function changesText(keys: readonly Key[], hasStarts: boolean): string {
 
 /** The failure of a finished attempt that must not commit. */
 export function rollbackOf(invocation: Invocation, session: Session): Failure | undefined {
-  const found = rolledBackResponse(invocation);
+  const found = errorResponseIn(invocation);
   if (found === undefined) return undefined;
   const { node, range, sentence } = found;
+  if (found.isAmbiguous === true) {
+    const detail =
+      'The result has a statusCode, and a field that no response has. To send it as data, return ' +
+      '{ statusCode: 200, body: value }.';
+    return { type: 'rolled-back', node, detail };
+  }
+  const isRolledBack = invocation.request[`on${range}`] !== undefined;
+  const { isQueued, failsOn4xx } = invocation.request;
+  const isDropped = isRolledBack && (range === '5xx' || failsOn4xx !== true);
+  if (isQueued === true && (isDropped || !hasChanges(session))) {
+    const detail = `${sentence}, but the sender has already had its 202, so it will not try again.`;
+    return { type: 'rolled-back', node, detail };
+  }
+  if (!isRolledBack) return undefined;
   if (range === '5xx') {
     const detail = `${sentence}, and the endpoint has "rollbackOn5xx". So the run's writes are dropped.`;
     return { type: 'rolled-back', node, detail };

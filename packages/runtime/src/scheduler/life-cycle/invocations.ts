@@ -98,7 +98,7 @@ import type { Fleet } from '../workers/fleet.ts';
 import { type AdmissionOptions, entryOf, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
-import { warnOfDrop } from './error-responses.ts';
+import { failureOfMissingId, warnOfDrop } from './error-responses.ts';
 import { type Gate, isExternalEffect } from './gate.ts';
 import { type Judgement, judgeTimeout, type Occasion } from './judge-timeout.ts';
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
@@ -127,6 +127,11 @@ interface Owned extends Writable<Invocation> {
 
 /** Output that an attempt asks to release: a flush, a message to another function, a request or a chunk. */
 export type Leaving = MessageOf<'scheduler.flush' | 'scheduler.effect' | 'scheduler.outbound'>;
+
+const writesOrSends = (message: Leaving): boolean =>
+  message.type === 'scheduler.outbound'
+    ? message.ask.type === 'fetch' && isExternalEffect(message)
+    : message.type === 'scheduler.effect' || hasChanges(message.session);
 
 const ENDED: AttemptState = { status: 'ended' };
 const CANCELLED: Failure = { type: 'cancelled', detail: 'The invocation was cancelled.' };
@@ -513,6 +518,11 @@ export class Invocations {
       !this.#parts.early.has(invocation),
       'output leaves only after its early values are durable',
     );
+    const missingId = failureOfMissingId(invocation);
+    if (missingId !== undefined && writesOrSends(message)) {
+      this.#fail(invocation, missingId);
+      return;
+    }
     switch (message.type) {
       case 'scheduler.flush':
         if ((message.isCommit ?? message.isForResponse) === true)

@@ -4,6 +4,7 @@
 import {
   type Failure,
   FLOW_LIMITS,
+  hasChanges,
   type InvocationId,
   type Key,
   type MergedSessions,
@@ -17,7 +18,7 @@ import { checkStartLimits } from '../commit/start-notes.ts';
 import { mayRestart } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
-import { dropsWrites, rollbackOf } from './error-responses.ts';
+import { dropsWrites, failureOfMissingId, rollbackOf } from './error-responses.ts';
 
 export type Verdict =
   | { readonly type: 'commit' }
@@ -58,6 +59,9 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
   if (unfit !== undefined) return unfit;
   const failure = results.unhandled ?? rollbackOf(invocation, session);
   if (failure !== undefined) return { type: 'fail-if-valid', failure };
+  const missingId = failureOfMissingId(invocation);
+  if (missingId && (results.checkpoint || hasChanges(session)) && !dropsWrites(invocation))
+    return { type: 'fail', failure: missingId };
   const [key] = mismatches;
   if (key !== undefined) {
     const detail = `Two branches wrote ${key} as lattices of different kinds.`;

@@ -87,12 +87,19 @@ function RunName({ example }: { readonly example: StartExample }) {
   );
 }
 
+/** @param name the name of the id's field, if the example has it */
+function repeatsText(path: string | undefined, name: string | undefined): string {
+  if (path === undefined)
+    return 'A repeat runs again, unless its sender sets the header Idempotency-Key or Webhook-Id.';
+  return name === undefined
+    ? `The example has no ${path}. A request without it is refused before it writes or sends.`
+    : `For 24 hours, a request with the same ${name} gets the first answer. One with another body waits in To do.`;
+}
+
 function Repeats({ form, change, example }: FieldsProps & { readonly example: StartExample }) {
   const fields = fieldsOfRequest(example.request, 'request');
   const path = form.idempotencyKey.trim() || undefined;
   const first = fields.find(({ name }) => name === 'id') ?? fields[0];
-  const name =
-    fields.find((field) => field.path === path)?.name ?? path ?? 'header Idempotency-Key';
   if (path === undefined && !example.hasBody) return null;
   return (
     <Section title="Repeats" row="repeats">
@@ -117,10 +124,7 @@ function Repeats({ form, change, example }: FieldsProps & { readonly example: St
           />
         )}
       </Line>
-      <Hint>
-        For 24 hours, a request with the same {name} gets the first answer, whatever else it holds.
-        Nothing runs.
-      </Hint>
+      <Hint>{repeatsText(path, fields.find((field) => field.path === path)?.name)}</Hint>
     </Section>
   );
 }

@@ -1,7 +1,7 @@
 /**
  * The backend for a Stormglass server, over HTTP and a WebSocket.
  */
-import { createClient, LiveStream } from '@stormglass/client';
+import { createClient, LiveStream, readingReferences } from '@stormglass/client';
 import { createStore } from 'zustand/vanilla';
 import { refreshAuth } from '../auth.ts';
 import { type AuthState, type Backend, type ClusterClock, nowOf } from '../backend.ts';
@@ -9,7 +9,8 @@ import { createLiveStore } from '../live-store.ts';
 
 /** Connects immediately, and keeps the stream open for as long as the browser is signed in. */
 export function connectToServer(url: string, space?: string): Backend {
-  const client = createClient({ url, space });
+  // A person types the arguments, or sees them before they are sent.
+  const client = readingReferences(createClient({ url, space }));
   const auth = createStore<AuthState>(() => ({ status: 'unknown' }));
   const clock = createStore<ClusterClock>(() => ({
     offsetMs: Date.now() - performance.now(),

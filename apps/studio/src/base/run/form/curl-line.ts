@@ -1,4 +1,5 @@
 /** The HTTP request that starts a DAG, as a command for a POSIX shell. Pure. */
+import { withReferences } from '@stormglass/client';
 import type { DagInvocationBody } from '@stormglass/contract';
 
 export interface DagCall {
@@ -24,5 +25,5 @@ export const curlLine = (call: DagCall): string =>
     `curl ${quoted(invocationsUrl(call))}`,
     ...(call.needsToken ? ['-H "authorization: Bearer $STORMGLASS_TOKEN"'] : []),
     `-H 'content-type: application/json'`,
-    `-d ${quoted(JSON.stringify(call.body))}`,
+    `-d ${quoted(JSON.stringify(withReferences('dags', call.body)))}`,
   ].join(' \\\n  ');
