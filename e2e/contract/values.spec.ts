@@ -57,7 +57,8 @@ test('a reference to a key without a value names it, unless there is a default',
 }) => {
   const name = unique('absent');
   await api.putFunction(name, 'export default (x, y = 5) => [x, y]');
-  expect((await api.http.invokeFunction(name, { x: { $ref: name } })).body).toMatchObject({
+  const path = `/api/v1/functions/${name}/invocations`;
+  expect((await api.http.send('POST', path, { references: { x: name } })).body).toMatchObject({
     status: 400,
     type: 'missing-argument',
     key: name,

@@ -69,7 +69,7 @@ test('no two topics share a name, and no topic that the last release uses has be
     'outage-reports: all put',
     'responses: archive archive-request load save save-intent',
     'results: load',
-    'runs: cancel closed concern ended failures handle past retry running settled starts',
+    'runs: cancel closed concern ended failures handle past retry running settle-requests settled starts',
     'scaling: decisions.all decisions.put report samples.all samples.put verdict',
     'table: NAME.change NAME.fetch',
     'telemetry: answered',

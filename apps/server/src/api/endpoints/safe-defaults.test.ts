@@ -199,6 +199,19 @@ test.each([[undefined], ['*'], ['defaults'], [['put.form', 'sub.form', 'put.from
   },
 );
 
+test("the retry of a run inherits the block's form that its trigger has fixed", async () => {
+  await using shop = await start();
+  await shop.define('blockPut', BLOCK);
+  await shop.define('fail', "() => { throw new Error('Late.') }");
+  await shop.put('/dags/inner', { nodes: [block, { id: 'fail', function: 'fail' }] });
+  const fixed = { dag: 'inner', arguments: { put: { form: 'fixed' } } };
+  const { headers } = await call(`${await shop.trigger('inner', {}, fixed)}/inner`);
+  await shop.define('fail', '() => 1');
+  const rerun = { invocation: headers['x-invocation-id'] };
+  const response = await shop.send('POST', '/api/v1/dags/inner/invocations', { rerun });
+  expect(response.json().results).toMatchObject({ put: ['fixed', 0] });
+});
+
 test("a request with a draft may set a block's form, as the studio does to try a block", async () => {
   await using shop = await start();
   const draft = { functions: [{ name: 'blockPut', source: `export default ${BLOCK}` }] };
