@@ -276,7 +276,7 @@ export class Signals {
     const outcome = (await runs.findPast(id))?.outcomes.get(node);
     return outcome?.status === 'returned'
       ? outcome.isTimedOut === true
-      : outcome?.status === 'failed';
+      : outcome?.status === 'failed' && outcome.failure.type === 'timeout';
   }
 
   /** Explains why an unfinished run refused a resume. Returns `undefined` for a duplicate delivery. */

@@ -99,9 +99,8 @@ test('a function gets its caller’s credentials, and the history does not', asy
   const cookie = Array.from({ length: 101 }, (_none, index) => `c${index}=own-session`).join('; ');
   await call(`${base}/kept`, { method: 'POST', headers: { ...headers, cookie } });
   const recorded = await recordedBy(server);
-  expect(recorded).toContain('kept-password');
   expect(recorded).toContain('"text":"[masked] [masked]; [masked]"');
-  expect(recorded).not.toMatch(/own-token|own-session|login-password/u);
+  expect(recorded).not.toMatch(/own-token|own-session|login-password|kept-password/u);
 });
 
 test('a readable secret is the newest value in a function, and a mark in all records', async () => {

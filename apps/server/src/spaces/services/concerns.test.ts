@@ -63,7 +63,7 @@ test('a resume that reaches no wait is in To do for those who ask, until it is d
   expect(await find(hooks[1]!)).not.toHaveProperty('group');
 });
 
-test('a dropped value needs attention, but not a second delivery, nor one for a run that has ended', async () => {
+test('a dropped value needs attention, also after its run has timed out, but a second delivery does not', async () => {
   const { accept, hook, find, send, advance } = await start();
   const reasonOf = async (...resume: Parameters<typeof hook>) =>
     (await find(await hook(...resume))).needsPerson?.[0].message.split('effect: ')[1];
@@ -78,8 +78,9 @@ test('a dropped value needs attention, but not a second delivery, nor one for a 
   const timedOut = await accept('dags/order');
   await advance(2_000);
   expect(await reasonOf(timedOut, 'paid')).toBe('the wait had timed out.');
-  await send('DELETE', `invocations/${late}`);
-  expect(await reasonOf(late, 'paid')).toBeUndefined();
+  expect(await reasonOf(late, 'paid')).toBe('the wait had timed out.');
+  await send('DELETE', `invocations/${paid}`);
+  expect(await reasonOf(paid, 'paid')).toBeUndefined();
   const plain = await hook('nobody', 'paid');
   expect(await find(plain)).not.toHaveProperty('needsPerson');
   expect(await send('PATCH', `invocations/${plain}`, { dismissed: true })).toMatchObject({
@@ -149,7 +150,7 @@ test.each([{}, { prefer: 'respond-async' }])(
     const { define, sendOnly, arrived, settled, toDo, notifications, find } = await start();
     await define(
       'pay',
-      "async (cloud) => { const n = await cloud.update('n', (last = 0) => last + 1); await post(n === 1 ? 'slow' : 'again') }",
+      "async (cloud) => { const n = await cloud.update('n', (last = 0) => last + 1); if (n === 1) await post('slow') }",
     );
     const called = sendOnly('POST', '/api/v1/functions/pay/invocations', {}, headers);
     const response = await arrived('/slow');

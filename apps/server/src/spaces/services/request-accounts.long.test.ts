@@ -281,7 +281,8 @@ describe('[JUDGE7] the open requests of a run that does not succeed', () => {
   const failing = (more: object = {}) => ({ ...chain(call('pay')), ...more });
 
   test('go to its retry, or to a person once it is cancelled', async () => {
-    const { bank, accept, retry, setBroken, hostsOf, cancel, toDo } = await start();
+    const { bank, payWith, accept, retry, setBroken, hostsOf, cancel, toDo } = await start();
+    await payWith(bank.post(CALL_KEY));
     await setBroken(true);
     const [retried, cancelled] = [await accept(failing()), await accept(failing())];
     expect([await hostsOf(retried), (await toDo()).concerns]).toEqual([[], 0]);
