@@ -244,4 +244,4 @@ export {
 } from './requests/request-run.ts';
 export { asDelivery } from './requests/as-delivery.ts';
 export { responseRulesOf } from './requests/response-rules.ts';
-export { OTHER_CONTENT } from './responses/inherited-requests.ts';
+export { OTHER_CONTENT } from './runs/inherited-requests.ts';

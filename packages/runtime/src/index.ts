@@ -398,6 +398,6 @@ export {
   type ClockReadings,
 } from './protocol/values/clock-readings.ts';
 export { taggedDigits } from './protocol/values/drawn-uuids.ts';
-export { answeredIn, lostWorkIn } from './gateway/judge/receipts.ts';
+export { answeredIn, lostWorkIn } from './protocol/values/receipts.ts';
 export { idOfRequest } from './gateway/judge/earlier-request.ts';
 export { textOfKeyedRequests } from './protocol/values/keyed-requests.ts';

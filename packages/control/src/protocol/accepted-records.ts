@@ -422,7 +422,7 @@ export const storedResponse: z.ZodType<ResponseRecord> = z.object({
   ),
 });
 
-/** A record of a run's request that later runs inherit (responses/inherited-requests.ts). */
+/** A record of a run's request that later runs inherit (runs/inherited-requests.ts). */
 export const inheritedRecord = z.object({
   /** Absent for a request with `once`. */
   deliveryKey: z.string().optional(),

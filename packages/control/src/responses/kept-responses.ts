@@ -30,7 +30,7 @@ import {
 import { ReplacedBudget } from '../log/replaced-budget.ts';
 import { BUG } from '../runs/invocation-record.ts';
 import { RECORDS } from '../tables/all-tables.ts';
-import type { InheritedRequests } from './inherited-requests.ts';
+import type { InheritedRequests } from '../runs/inherited-requests.ts';
 import { KeyedRecords } from './keyed-records.ts';
 import { archivedRequestText } from './request-record.ts';
 import { AnsweredClocks } from './answered-clocks.ts';

@@ -36,7 +36,7 @@ import type { RunRecorder } from '../ports/run-history.ts';
 import type { SegmentFacts } from '../ports/segment-facts.ts';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
-import type { InheritedRequests } from '../responses/inherited-requests.ts';
+import type { InheritedRequests } from './inherited-requests.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { boundsOf } from '../service/space-bounds.ts';
 import type { Schedulers } from './assigner.ts';

@@ -24,7 +24,7 @@ import type { QueueBudgets } from '../runs/dispatch.ts';
 import { Holds } from '../runs/holds.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import { InvocationService, type OnRefused, type RefusalOf } from '../runs/invocation-service.ts';
-import { InheritedRequests } from '../responses/inherited-requests.ts';
+import { InheritedRequests } from '../runs/inherited-requests.ts';
 import { changeTexts, KeptResponses } from '../responses/kept-responses.ts';
 import { DeployMoves } from '../directory/deploy-moves.ts';
 import { Moves } from '../directory/moves.ts';

@@ -63,7 +63,7 @@ import { UseMeter } from './use-meter.ts';
 import { Utilisation } from './utilisation.ts';
 import { otherKeyPathOf } from './attempt/call-keys.ts';
 import { RepeatableCall } from './attempt/repeatable-call.ts';
-import { receiptOfLostWork } from '../gateway/judge/receipts.ts';
+import { receiptOfLostWork } from '../protocol/values/receipts.ts';
 
 /** The requests whose replies may take any time. */
 const WAITING_REQUESTS = new Set<CloudRequest['type']>(['sleep', 'recv', 'fetch', 'chunk']);

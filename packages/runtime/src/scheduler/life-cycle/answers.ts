@@ -35,7 +35,7 @@ import { keptFamily } from '../../protocol/values/family-keys.ts';
 import { NO_KEYED_REQUESTS } from '../../protocol/values/keyed-requests.ts';
 import { keptRequestLog, withSegmentRequests } from '../../protocol/values/request-log.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
-import { lostWorkIn } from '../../gateway/judge/receipts.ts';
+import { lostWorkIn } from '../../protocol/values/receipts.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;

@@ -38,9 +38,9 @@ import type { InheritedRecord } from '../protocol/accepted-records.ts';
 import { decodeDeliveryKey, hasTakenEvent } from '../protocol/delivery-key.ts';
 import { startedAtMsOf } from '../protocol/invocation-id.ts';
 import { keySourceOf, nominalStartOf } from '../protocol/run-record.ts';
-import type { BoundRequest } from '../runs/bound-request.ts';
-import type { RunOrigin } from '../runs/invocation-record.ts';
-import { KeyedAccount } from '../runs/keyed-account.ts';
+import type { BoundRequest } from './bound-request.ts';
+import type { RunOrigin } from './invocation-record.ts';
+import { KeyedAccount } from './keyed-account.ts';
 import { sha256Of } from '../service/digests.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 
