@@ -21,7 +21,7 @@ interface SettlementsDependencies {
   readonly supersessions: Supersessions;
 }
 
-/** Of two runs that send one request at the same time, the one that gets no answer may end last. */
+/** The answers to remember, since a run that got none for the same request may end later. */
 const RECENT_MAX = 10_000;
 
 export class Settlements {

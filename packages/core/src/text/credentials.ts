@@ -5,8 +5,15 @@
 
 export const MASKED = '[masked]';
 
-const NAME =
-  /(?:pass(?:word|wd|phrase|code)|pwd|secret|token|authorization|cookies?|credentials?|jwt|sessionid|(?:api|access|secret|private|signing|license|subscription|auth|session|encryption|master)key|^(?:pass|pin|otp|cvv|cvc|auth|sid|bearer))(?:confirm(?:ation)?|hash|value)?$/u;
+const KINDS_OF_KEY =
+  'api|access|secret|private|signing|license|subscription|auth|session|encryption|master';
+const ENDINGS =
+  'pass(?:word|wd|phrase|code)|pwd|secret|token|authorization|cookies?|credentials?|jwt';
+const WHOLE_NAMES = 'pass|pin|otp|cvv|cvc|auth|sid|bearer';
+const NAME = new RegExp(
+  `(?:${ENDINGS}|sessionid|(?:${KINDS_OF_KEY})key|^(?:${WHOLE_NAMES}))(?:confirm(?:ation)?|hash|value)?$`,
+  'u',
+);
 /** These say where a list continues, or which request this is. */
 const ORDINARY_NAME = /(?:page|next|continuation|sync|cursor)token$|idempoten/u;
 /** Fields such as `key` and `author` are common data, so the list is longer for headers and for URLs. */
@@ -21,8 +28,14 @@ export function isCredentialName(name: string, place: keyof typeof NAME_BY_PLACE
   return !ORDINARY_NAME.test(letters) && (NAME.test(letters) || NAME_BY_PLACE[place].test(name));
 }
 
-const HINT =
-  /pass|pwd|secret|token|auth|cookie|credential|jwt|session[-_]?id|[?&]session=|bearer|(?:session|api|access|private|signing|license|subscription|encryption|master)[-_]?key|x-[\w-]{0,40}(?:key|session)|[?&](?:key|sig)|signature=|\b(?:pin|otp|cvv|cvc|sid)\b|:\/\/[^\s/@"]{1,200}@/iu;
+const HINT = new RegExp(
+  [
+    `pass|pwd|secret|token|auth|cookie|credential|jwt|session[-_]?id|(?:${KINDS_OF_KEY})[-_]?key`,
+    String.raw`\b(?:${WHOLE_NAMES})\b|x-[\w-]{0,40}(?:key|session)|[?&](?:key|sig|session=)|signature=`,
+    String.raw`://[^\s/@"]{1,200}@`,
+  ].join('|'),
+  'iu',
+);
 
 /** A quick test. If it is false, {@link credentialsIn} finds nothing. */
 export const mayHaveCredential = (text: string): boolean =>
