@@ -350,7 +350,12 @@ export {
   openedFields,
   requestFieldsIn,
 } from './values/input-fields.ts';
-export { blockCallTest, CLAIMING_BLOCKS, claimKeysOf } from './events/block-calls.ts';
+export {
+  blockCallTest,
+  CLAIMING_BLOCKS,
+  claimKeysOf,
+  returnedErrorOf,
+} from './events/block-calls.ts';
 export { parseBeginning } from './values/json-beginning.ts';
 export {
   type RunSummary,

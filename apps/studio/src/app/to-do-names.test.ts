@@ -60,5 +60,5 @@ test('To do names the drawn box in a message about a request', () => {
 });
 
 test('To do names the drawn box in the heading of a failure', () => {
-  expect(markupOf({ node: 'all-list' })).toContain('all’s filter failed: No.');
+  expect(markupOf({ node: 'all-list' })).toContain('all’s list failed: No.');
 });

@@ -2,7 +2,7 @@
  * The few facts by which a list says what a run did: its first request and its first key.
  */
 import * as z from 'zod';
-import { blockCallTest, claimKeysOf } from './block-calls.ts';
+import { blockCallTest, claimKeysOf, returnedErrorOf } from './block-calls.ts';
 import type { RuntimeEvent } from './runtime-event.ts';
 
 export const runSummary = z.object({
@@ -71,8 +71,9 @@ function lastAttemptsOf(events: readonly RuntimeEvent[]) {
 function listFactsOf(events: readonly RuntimeEvent[]): Pick<RunSummary, 'items' | 'stoppedAt'> {
   const lengths = new Map<string, number>();
   const failedItems = new Set<string>();
-  const [isFilter, isLimited] = [
+  const [isFilter, isRow, isLimited] = [
     blockCallTest(events, ['blockList']),
+    blockCallTest(events, ['blockRow']),
     blockCallTest(events, LIMITED_BLOCKS),
   ];
   // An item that has failed in the filter has no call of its own.
@@ -88,7 +89,8 @@ function listFactsOf(events: readonly RuntimeEvent[]): Pick<RunSummary, 'items' 
       failedInFilter.set(node, Number(FILTER_COUNTS.exec(event.result ?? '')?.[1] ?? 0));
     } else if (node.endsWith(']') && lengths.has(node.replace(/\[\d+\]$/u, ''))) {
       // A later try of the item may succeed.
-      if (event.status === 'failed') failedItems.add(node);
+      const hasReturnedError = isRow(node) && returnedErrorOf(event.result) !== undefined;
+      if (event.status === 'failed' || hasReturnedError) failedItems.add(node);
       else failedItems.delete(node);
     }
   }

@@ -20,7 +20,7 @@ export function refusalInBody(body: unknown): string | undefined {
 }
 
 // The message of an error in the body, or else the beginning of the whole body.
-function reasonInBody(body: unknown): string {
+export function reasonInBody(body: unknown): string {
   const reason = [['error', 'message'], ['error'], ['errors', '0', 'message'], ['message']]
     .map((path) => path.reduce(fieldOfBody, body))
     .find((found) => typeof found === 'string');

@@ -1,16 +1,8 @@
 /** Gives the example a service's answer: a pasted one, or that of the request itself. */
-import { invokeFunction } from '@stormglass/client';
+import { canonicalJson } from '@stormglass/core';
 import { useState } from 'react';
-import { type Backend, useBackend } from '../../base/backend/backend.ts';
-import { type Chip, isFieldChip, type Reading } from '../../base/document/form-values.ts';
-import {
-  chipsInForm,
-  FORM_FUNCTIONS,
-  FORM_PORT,
-  type FormOf,
-  ITEM_PORT,
-  mapFormChips,
-} from '../../base/document/forms.ts';
+import { useBackend } from '../../base/backend/backend.ts';
+import { chipsInForm, type FormOf } from '../../base/document/forms.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
@@ -25,6 +17,8 @@ import {
   type SentRequest,
 } from '../../base/blocks/preview.ts';
 import { useCardFields } from '../slots/card-fields.ts';
+import { noteSentPage } from './kinds/first-pages.ts';
+import { sendExample } from './send-example.ts';
 import styles from './BlockPanels.module.css';
 
 type Request = FormOf<'request'>;
@@ -32,35 +26,13 @@ type Request = FormOf<'request'>;
 const ORIGINS = { mock: 'Mocked: ', pasted: '', tried: '', run: 'In the last run: ' };
 const ANSWER_LENGTH_MAX = 32;
 
-function readingOf({ as, of, else: standIn, leaveOut, isList, mayBeEmpty }: Reading): Reading {
-  return { as, of, else: standIn, leaveOut, isList, mayBeEmpty };
-}
-
-/** Runs the block's code on the server, with the example's values as the fields of an item. */
-async function send(
-  backend: Backend,
-  card: string,
-  form: Request,
-  valueOf: (chip: Chip) => unknown,
-): Promise<string | undefined> {
-  const item: Record<string, unknown> = {};
-  // The example needs only the first page.
-  const own = mapFormChips({ ...form, pages: undefined }, (chip) => {
-    const name = `field${Object.keys(item).length}`;
-    if (!isFieldChip(chip) && !('$run' in chip && chip.$run !== 'key')) return chip;
-    item[name] = valueOf(chip);
-    return isFieldChip(chip) ? { ...readingOf(chip), $item: name } : { $item: name };
-  });
-  const { sourceOfCode } = await import('../library/block-sources.ts');
-  const name = FORM_FUNCTIONS.request;
-  const response = await invokeFunction(backend, name, {
-    arguments: { [FORM_PORT]: own, [ITEM_PORT]: item },
-    draft: { functions: [{ name, source: sourceOfCode('form-request') }] },
-  });
-  if (!response.ok) return response.problem.detail;
-  setAnswer(card, response.value.result ?? null);
-  return undefined;
-}
+/** The members that the editor derives from the node's options and chips do not count. */
+const requestText = ({
+  from: _from,
+  ofCaller: _ofCaller,
+  timeLimitMs: _limit,
+  ...form
+}: Request): string => canonicalJson(form);
 
 function whyNot(form: Request, sent: SentRequest | undefined): string | undefined {
   const chips = chipsInForm(form);
@@ -109,28 +81,48 @@ interface AnswerRowProps {
   readonly card: string;
   readonly form: Request;
   readonly preview: CardPreview | undefined;
+  /** Changes the form as it is by then. */
+  readonly onChange: (change: (now: Request) => Request) => void;
 }
 
-export function AnswerRow({ card, form, preview }: AnswerRowProps) {
+export function AnswerRow({ card, form, preview, onChange }: AnswerRowProps) {
   const backend = useBackend();
   const { about } = useCardFields(card);
   const [dialog, setDialog] = useState<'paste' | 'send'>();
+  // `form` is the JSON of the form that was sent, since the reason holds only for that.
   const [refusal, setRefusal] = useState<{
-    readonly form: Request;
+    readonly form: string;
     readonly text: string | undefined;
   }>();
   const sent = preview?.operations.find((operation) => operation.kind === 'request');
   const isSafe = /^(?:GET|HEAD)$/u.test(form.method);
-  const perform = () => whileBusy(send(backend, card, form, (chip) => about(chip).value));
+  async function perform(): Promise<string | undefined> {
+    const { page, pages, problem } = await whileBusy(
+      sendExample(backend, form, (chip) => about(chip).value),
+    );
+    const isChanged =
+      pages !== undefined && canonicalJson(pages) !== canonicalJson(form.pages ?? null);
+    if (isChanged)
+      onChange((now) =>
+        canonicalJson(now.pages ?? null) === canonicalJson(form.pages ?? null)
+          ? { ...now, pages }
+          : now,
+      );
+    setRefusal({ form: requestText({ ...form, pages: pages ?? form.pages }), text: problem });
+    if (page === undefined) return problem;
+    noteSentPage(page);
+    setAnswer(card, page.body);
+    return undefined;
+  }
   function press() {
     const text = whyNot(form, sent);
-    setRefusal({ form, text });
+    setRefusal({ form: requestText(form), text });
     if (text !== undefined) return;
-    if (isSafe) void perform().then((reason) => setRefusal({ form, text: reason }));
+    if (isSafe) void perform();
     else setDialog('send');
   }
   const origin = preview?.origin;
-  const reason = refusal?.form === form ? refusal.text : undefined;
+  const reason = refusal?.form === requestText(form) ? refusal.text : undefined;
   return (
     <div className={styles['answer']}>
       <b>Its answer</b>
@@ -171,6 +163,7 @@ export function AnswerRow({ card, form, preview }: AnswerRowProps) {
               {form.method} {readable(sent?.url ?? '')}
             </code>{' '}
             is sent now, with the example’s values. The service will act on it.
+            {form.pages && ' It is then sent again, for the first two pages.'}
           </p>
         </ActionDialog>
       )}

@@ -12,7 +12,7 @@ import {
   settingsOf,
 } from '@stormglass/core';
 import { type Card, drawingOf } from '../../base/blocks/drawing.ts';
-import { withNewSeenPrefix } from '../../base/document/box-nodes.ts';
+import { seenPrefixOf, withNewSeenPrefix } from '../../base/document/box-nodes.ts';
 import { calleeKey, type Callees } from '../../base/document/callees.ts';
 import { applyGesture, type Command } from '../../base/document/command.ts';
 import { type DagDocument, EMPTY_DOCUMENT, toDagBody } from '../../base/document/document.ts';
@@ -147,12 +147,19 @@ function apartCommands(sketch: Sketch, ids: readonly NodeId[]): Command[] {
 /**
  * The commands that add a copied part under unused ids, at a free place. Invalid connections, which
  * hand-written text may have, are left out.
+ * @param earlier the document's earlier states. A box that was cut from one of them keeps its memory
  */
 export function pasteOf(
   document: DagDocument,
   part: DagDocument,
   callees: Callees | undefined,
+  earlier: readonly DagDocument[] = [],
 ): Paste {
+  const isMoved = (node: DagNode): boolean => {
+    const has = ({ nodes }: DagDocument) =>
+      nodes.some((one) => seenPrefixOf(one) === seenPrefixOf(node));
+    return !has(document) && earlier.some(has);
+  };
   const shift = freeShift(document, [...part.places.values()]);
   const [shared, names] = [sharedIdsOf(document, part), newNamesOf(document, part)];
   const rename = (id: NodeId) => shared.get(id) ?? names.get(id) ?? id;
@@ -168,8 +175,9 @@ export function pasteOf(
       rename(node.id),
       part.places.get(node.id) ?? { x: 0, y: 0 },
     ];
+    const renamed = withRenamedChips(node, rename);
     perform({
-      ...withNewSeenPrefix(withRenamedChips(node, rename)),
+      ...(isMoved(node) ? renamed : withNewSeenPrefix(renamed)),
       type: 'add-node',
       id,
       place: shift(place),

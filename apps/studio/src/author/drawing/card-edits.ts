@@ -127,7 +127,11 @@ function newNodes(
     id,
     commands: [
       formNode(list, form, place, functionOf),
-      { ...formNode(item, { block: 'row', row: [] }, place, functionOf), each: ITEM_PORT },
+      {
+        ...formNode(item, { block: 'row', row: [] }, place, functionOf),
+        each: ITEM_PORT,
+        concurrency: 1,
+      },
       formNode(id, { block: 'count', ...count }, place, functionOf),
       ...boxEdges(list, item, id, ITEM_PORT),
     ],

@@ -15,7 +15,7 @@ import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
-import { toDagBody } from '../../base/document/document.ts';
+import { type NodeOptions, optionsOf, toDagBody } from '../../base/document/document.ts';
 import type { Form, Pages } from '../../base/document/forms.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer, FUNCTIONS } from './testkit/drawer.ts';
@@ -28,12 +28,13 @@ interface Answer {
   readonly status?: number;
   readonly link?: string;
   readonly location?: string;
+  readonly 'retry-after'?: string;
 }
 
-let ledger: { id: unknown; key: unknown; status: number }[];
+let ledger: { id: unknown; key: unknown; status: number; path: string }[];
 let pageKeys: unknown[];
 let pageOf: (query: URLSearchParams, path: string) => Answer;
-let statusOf: (id: unknown) => number | Promise<number>;
+let statusOf: (id: unknown, path: string) => number | Answer | Promise<number>;
 
 const service = createServer((request, response) => {
   const key = request.headers['idempotency-key'];
@@ -45,10 +46,16 @@ const service = createServer((request, response) => {
     return void response.writeHead(status, headers).end(JSON.stringify(body));
   }
   void json(request).then(async ({ id }) => {
-    const entry = { id, key, status: 200 };
+    const entry = { id, key, status: 200, path: request.url };
     ledger.push(entry);
-    entry.status = await statusOf(id);
-    return response.writeHead(entry.status).end('{}');
+    const answer = await statusOf(id, request.url);
+    const {
+      body = {},
+      status = 200,
+      ...headers
+    } = typeof answer === 'number' ? { status: answer } : answer;
+    entry.status = status;
+    return response.writeHead(status, headers).end(JSON.stringify(body));
   });
 });
 await once(service.listen(0, '127.0.0.1'), 'listening');
@@ -147,8 +154,8 @@ test.each<[string, Pages, (page: number) => Answer]>([
   ['more pages than the limit of 3', NUMBER, (page) => ({ body: { data: [page] } })],
   ['answered 500', NUMBER, (page) => ({ body: { data: [page] }, status: page === 2 ? 500 : 200 })],
   ['Page 2 has no list in data', NUMBER, (page) => ({ body: page === 1 ? { data: [1] } : {} })],
-  ['Page 2 has the same items', NUMBER, () => ({ body: { data: [1] } })],
-  ['Page 2 has the URL of an earlier page', CURSOR, () => ({ body: { data: [], next: 1 } })],
+  ['Page 2 repeats the items', NUMBER, () => ({ body: { data: [1] } })],
+  ['leads back to an earlier page', CURSOR, () => ({ body: { data: [], next: 1 } })],
   ['another origin', LINK, () => ({ body: { data: [1], next: `https://${HOST}/feed` } })],
 ])('reading pages fails with “%s”', async (reason, pages, answer) => {
   expect((await readPages(pages, answer)).error?.detail).toContain(reason);
@@ -210,6 +217,111 @@ test('a failed item stays new, and is sent again with the same idempotency key',
   expect(new Set(ledger.map(({ key }) => key)).size).toBe(3);
 });
 
+function setBoxOptions(drawer: Drawer, options: NodeOptions): void {
+  const { node } = drawer.sketch.card('all');
+  drawer.edit([{ type: 'set-options', id: node.id, options: { ...optionsOf(node), ...options } }]);
+}
+
+test('an item that the service refuses with status 200 stays new', async () => {
+  pageOf = () => ({ body: withIds(1, 2) });
+  statusOf = () => ({ body: { ok: false, error: 'not_in_channel' } });
+  const name = await publish(drawBox(onlyNew()));
+  expect((await run(name)).result).toMatchObject({
+    failed: 2,
+    failures: [{ error: { message: 'The service refused: not_in_channel' } }, {}],
+  });
+  statusOf = () => 200;
+  await run(name);
+  await run(name);
+  expect(sentIds()).toEqual([1, 1, 2, 2]);
+});
+
+/** Each item is counted and charged, and its mail has the id of the charge. */
+function drawChargeAndMail(): Drawer {
+  const drawer = drawBox(onlyNew(), {
+    block: 'merge',
+    lattice: 'counter',
+    key: `billed:${count}`,
+    amount: 1,
+  });
+  const box = { kind: 'box', box: 'all' } as const;
+  drawer.add('charge', { ...POST, url: `http://${HOST}/charge` }, box);
+  drawer.add(
+    'mail',
+    { ...POST, url: `http://${HOST}/mail`, body: { id: { $field: 'charge.id' } } },
+    box,
+  );
+  return drawer;
+}
+
+const sentTo = (wanted: string) => ledger.filter(({ path }) => path === wanted).map(({ id }) => id);
+
+test('a later run repeats only those requests of a failed item that have not taken effect', async () => {
+  pageOf = () => ({ body: withIds(1, 2) });
+  let refused = 'ch2';
+  statusOf = (id, path) =>
+    path === '/charge' ? { body: { id: `ch${Number(id)}` } } : id === refused ? 400 : 200;
+  const billed = `billed:${count}`;
+  const name = await publish(drawChargeAndMail());
+  for (const _ of range(3)) {
+    expect((await run(name)).result).toMatchObject({
+      failures: [{ item: { id: 2 }, error: { name: 'Error', node: 'mail', code: '400' } }],
+    });
+    expect((await summaryOfLast(name)).items.failed).toBe(1);
+  }
+  refused = '';
+  await Promise.all([run(name), run(name)]);
+  await run(name);
+  expect([sentTo('/charge'), sentTo('/mail')]).toEqual([
+    [1, 2],
+    ['ch1', 'ch2', 'ch2', 'ch2', 'ch2'],
+  ]);
+  expect((await unwrap(getKey(client, billed))).value).toBe(2);
+});
+
+test('an item is not charged again after its mail has run out of time', async () => {
+  pageOf = () => ({ body: withIds(1) });
+  statusOf = (_id, path) =>
+    path === '/charge' ? { body: { id: 'ch1' } } : new Promise(() => undefined);
+  const drawer = drawChargeAndMail();
+  setBoxOptions(drawer, { timeoutMs: 3_000 });
+  const name = await publish(drawer);
+  expect((await run(name)).result).toMatchObject({ failed: 1 });
+  statusOf = () => 200;
+  await run(name);
+  expect([sentTo('/charge'), sentTo('/mail')]).toEqual([[1], ['ch1', 'ch1']]);
+});
+
+test('after a 429, the pages continue at the one that was refused', async () => {
+  const asked: number[] = [];
+  const { result } = await readPages(CURSOR, (page) => {
+    asked.push(page);
+    return asked.length === 3
+      ? { body: {}, status: 429, 'retry-after': '0' }
+      : { body: { data: [page], next: page < 3 ? page + 1 : null } };
+  });
+  expect([result, asked]).toEqual([{ items: [1, 2, 3], pages: 3 }, [1, 2, 3, 3]]);
+});
+
+test('a new box sends its items in order, also around a 429', async () => {
+  pageOf = () => ({ body: withIds(...range(10)) });
+  statusOf = () => (ledger.length === 6 ? { body: {}, status: 429, 'retry-after': '0' } : 200);
+  expect((await run(await publish(drawBox(onlyNew())))).result).toMatchObject({ count: 10 });
+  expect(ledger.map(({ id }) => id)).toEqual([1, 2, 3, 4, 5, 6, 6, 7, 8, 9, 10]);
+});
+
+test('a pause holds for all items of the box, so none is sent while it lasts', async () => {
+  pageOf = () => ({ body: withIds(...range(10)) });
+  statusOf = () => ({ body: {}, status: 429, 'retry-after': '3600' });
+  const drawer = drawBox(onlyNew());
+  setBoxOptions(drawer, { concurrency: 2 });
+  const { result } = await run(await publish(drawer));
+  expect(result.failures.map(({ error }) => error.message)).toEqual(
+    range(10).map(() => expect.stringMatching(/asks for a pause of \d+ s/u)),
+  );
+  expect(sentIds().filter((id) => id > 2)).toEqual([]);
+});
+
 test('with too many new items it sends none, or else stops and leaves the rest new', async () => {
   pageOf = () => ({ body: withIds(1, 2, 3) });
   const failing = await run(await publish(drawBox(onlyNew({ atMost: 2 }))));
@@ -244,7 +356,7 @@ test('after a kill, only the requests without an answer are repeated, with their
   const settings = onlyNew();
   const name = await publish(drawBox(settings));
   const { invocation } = await unwrap(startDag(client, name, {}));
-  await vi.waitUntil(() => ledger.length === 28, { timeout: 20_000 });
+  await vi.waitUntil(() => ledger.length === 21, { timeout: 20_000 });
   await server.killEverything();
   statusOf = () => 200;
   await server.start();
@@ -252,7 +364,7 @@ test('after a kill, only the requests without an answer are repeated, with their
   const keysById = Map.groupBy(ledger, ({ id }) => id);
   expect(keysById.size).toBe(30);
   expect(new Set(ledger.map(({ key }) => key)).size).toBe(30);
-  expect(ledger).toHaveLength(30 + 8);
+  expect(ledger).toHaveLength(30 + 1);
   const { keys } = await unwrap(listKeys(client, { prefix: settings.onlyNew.prefix }));
   expect(keys).toHaveLength(30);
 });

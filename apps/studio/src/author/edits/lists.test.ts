@@ -9,7 +9,6 @@ import { FORM_FUNCTIONS, storedFormOf } from '../../base/document/forms.ts';
 import { functionStoreOf } from '../../base/document/function-store.ts';
 import { withOnlyNew, withoutOnlyNew } from '../../base/blocks/kinds/each/only-new.ts';
 import { playEach } from '../../base/blocks/kinds/each/run.ts';
-import { proposePages } from '../../base/blocks/kinds/request/propose-pages.ts';
 import { renameCommands } from '../drawing/card-edits.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
 import { updateLinesOf } from '../drawing/block-updates.ts';
@@ -61,37 +60,29 @@ test.each([
   expect(error?.message ?? result).toBe(expected);
 });
 
-test.each([
-  [
-    '/orders',
-    { value: [1], '@odata.nextLink': 'https://a.example/2' },
-    { by: 'link', items: ['value'], next: ['@odata.nextLink'] },
-  ],
-  ['/orders', { files: [1], nextPageToken: 'x' }, { by: 'cursor', parameter: 'pageToken' }],
-  [
-    '/orders?page=1',
-    { items: [1], next_page: 2 },
-    { by: 'cursor', next: ['next_page'], parameter: 'page' },
-  ],
-  ['/orders?page=0', [1], { by: 'number', items: [], parameter: 'page' }],
-])('the pages of %s with %j are proposed as %j', (url, page, expected) => {
-  expect(proposePages(url, page)).toMatchObject(expected);
+test('a new box runs its items in order, until its author lets several run at once', () => {
+  const drawer = boxWith({}, POST);
+  const { node } = drawer.sketch.card('all');
+  expect(node.concurrency).toBe(1);
+  drawer.edit([
+    { type: 'set-options', id: node.id, options: { ...optionsOf(node), concurrency: 4 } },
+  ]);
+  drawer.add('last', PUT, { kind: 'box', box: 'all' });
+  expect(drawer.sketch.card('all').node.concurrency).toBe(4);
 });
 
-test('a Put makes items take turns, but a published box only gets a warning', () => {
-  const drawn = boxWith({}, PUT);
-  const { node } = drawn.sketch.card('all');
-  expect(node.concurrency).toBe(1);
-  const { withoutGet: _withoutGet, ...form } = node.arguments.form;
-  const body = toDagBody(drawn.sketch.document);
-  const stored = { ...node, concurrency: undefined, arguments: { form } };
-  const drawer = new Drawer({
-    ...body,
-    nodes: body.nodes.map((own) => (own.id === node.id ? stored : own)),
-  });
-  drawer.add('other', { ...PUT, value: 1 }, 'all');
-  expect(drawer.sketch.card('all').node.concurrency).toBeUndefined();
-  fix(drawer, 'item-order');
+test('the form of a box follows the time limit and the tries of its node', () => {
+  const drawer = boxWith({}, POST);
+  const change = (options: object) => {
+    const { node } = drawer.sketch.card('all');
+    drawer.edit([
+      { type: 'set-options', id: node.id, options: { ...optionsOf(node), ...options } },
+    ]);
+    const { timeLimitMs, retries } = storedFormOf(drawer.sketch.card('all').node);
+    return [timeLimitMs, retries];
+  };
+  expect(change({ timeoutMs: 60_000, retry: { maxRetries: 2 } })).toEqual([60_000, 2]);
+  expect(change({ timeoutMs: undefined, retry: undefined })).toEqual([undefined, undefined]);
 });
 
 test('an If at the start of a box of new items moves into the filter', () => {
@@ -104,7 +95,6 @@ test('an If at the start of a box of new items moves into the filter', () => {
 test('a request behind a box of new items gets a commit before it', () => {
   const drawer = boxWith(ONLY_NEW, POST, POST);
   drawer.add('report', POST, 'all');
-  expect(warningOf(drawer, 'resent-item')).toBeDefined();
   fix(drawer, 'resent-items');
   expect(drawer.lines).toEqual(expect.arrayContaining(['all > wait', 'wait > report']));
 });
@@ -116,6 +106,21 @@ test('a pasted box remembers its items under a prefix of its own', () => {
   expect(prefixes).toEqual([
     'seen:orders-a1:',
     expect.stringMatching(/^seen:orders-(?!a1:)\w+:$/u),
+  ]);
+});
+
+test('a box that is cut and pasted keeps its prefix, but not in another DAG', () => {
+  const [drawer, other] = [boxWith(ONLY_NEW, POST), new Drawer()];
+  const cut = drawer.copy('all');
+  drawer.remove('all');
+  for (const into of [drawer, drawer, other]) into.paste(cut);
+  const prefixes = [drawer, other].flatMap(({ sketch }) =>
+    sketch.drawing.cards.map(({ form }) => form.onlyNew.prefix),
+  );
+  expect(prefixes.map((prefix) => prefix === ONLY_NEW.onlyNew.prefix)).toEqual([
+    true,
+    false,
+    false,
   ]);
 });
 

@@ -64,6 +64,13 @@ test.each([
     lacks('id'),
   ],
   ['a key, with a list', [PUT], { id: [1] }, unfit('id')],
+  [
+    'a key, which it makes too long',
+    [{ block: 'merge', lattice: 'counter', key: { $text: ['n:', total, ':', id] }, amount: 1 }],
+    { total: 'x'.repeat(1_020), id: 'abc' },
+    unfit('total'),
+  ],
+  ['a key, with half of a character', [PUT], { id: '\uD800' }, unfit('id')],
   ['a key, after a put', [{ ...PUT, key: 'k' }, PUT], { id: null }, lacks('id')],
   ['a key, after a GET', [send('GET'), PUT], { id: null }, lacks('id')],
   ['a key, after a POST that is never sent', [send('POST'), PUT], {}, lacks('id')],

@@ -1,5 +1,5 @@
 /** Plays *Only new items* and the check of the items' ids on the example, one item after the other. */
-import { checkUnique, idOf } from '../../base/blocks/kinds/each/run.ts';
+import { checkUnique, doneIn, idOf } from '../../base/blocks/kinds/each/run.ts';
 import { failUnlessStopping } from '../../base/blocks/code/limit.ts';
 import {
   hasUnknown,
@@ -41,7 +41,7 @@ export class ExampleClaims {
     }
     const stored = isUnknown(claim) ? claim : this.#read(claim);
     if (isUnknown(stored)) return { stays: undefined };
-    if (stored !== undefined || this.#claimed.has(claim))
+    if ((stored !== undefined && doneIn(stored) === undefined) || this.#claimed.has(claim))
       return { stays: false, isRemembered: true };
     this.hasMore ||= this.#claimed.size === form.onlyNew.atMost;
     if (this.hasMore) return { stays: false };

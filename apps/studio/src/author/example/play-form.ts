@@ -19,6 +19,7 @@ import {
   slotsOf,
 } from '../../base/document/forms.ts';
 import { holds, sidesOf } from '../../base/blocks/code/conditions.ts';
+import { refusalIn } from '../../base/blocks/code/refusals.ts';
 import type { FormCloud, Scope } from '../../base/blocks/code/scope.ts';
 import type { Sender } from '../../base/blocks/code/send.ts';
 import {
@@ -34,6 +35,7 @@ import {
   UNKNOWN,
 } from '../../base/blocks/preview.ts';
 import { playRequest } from '../../base/blocks/kinds/request/run.ts';
+import { isWayUnknown } from '../../base/blocks/kinds/request/page-ends.ts';
 import { itemsOfPage } from '../../base/blocks/kinds/request/run-pages.ts';
 import { definitionOf } from '../../base/blocks/kinds/table.ts';
 import { contributionSlotOf } from '../../base/blocks/kinds/merge/block.ts';
@@ -72,7 +74,8 @@ export function recordingScope(
   operations: PreviewOperation[],
 ): Scope {
   const cloud: FormCloud = {
-    invocation: { key: RUN_KEY, startedAt: new Date(startedAtMs).toISOString() },
+    invocation: { id: '', key: RUN_KEY, retry: 0, startedAt: new Date(startedAtMs).toISOString() },
+    sleep: async () => undefined,
     secret: secretMark,
     resumeUrl: async () => LINK,
     ...recordingStore(keys, operations),
@@ -168,10 +171,14 @@ async function playPages(
   const operations: PreviewOperation[] = [];
   const scope = recordingScope(around, operations);
   const firstPage = isAnswerWhole || isUnknown(answer) ? undefined : answer;
-  const sender: Sender = async (url, { method, headers }) => {
-    operations.push({ kind: 'request', method, url, headers: [...headers], body: undefined });
+  // The example has no headers of the response, so it cannot follow a way that they give.
+  const isInHeader = pages.next?.[0]?.startsWith('header:') === true;
+  const sender: Sender = async (url, { method, headers, body }) => {
+    operations.push({ kind: 'request', method, url, headers: [...headers], body: bodyText(body) });
     if (firstPage === undefined || operations.length > 1) throw new Recorded();
-    return Response.json(firstPage);
+    if (!isInHeader) return Response.json(firstPage);
+    itemsOfPage(pages, firstPage, 1);
+    throw new Recorded();
   };
   const unknownRest = { pages: UNKNOWN, ...(pages.thenStop && { hasMore: UNKNOWN }) };
   const partly = () => ({
@@ -180,9 +187,7 @@ async function playPages(
   });
   try {
     const result = await playRequest(form, { ...scope, sender });
-    // The example has no headers of the response, so it cannot tell whether there is a next link.
-    const isOpen = pages.by === 'link' && (pages.next ?? []).length === 0;
-    return { result: isOpen ? partly() : result, operations, firstPage };
+    return { result: isWayUnknown(pages) ? partly() : result, operations, firstPage };
   } catch (thrown) {
     if (thrown instanceof Recorded)
       return { result: isAnswerWhole ? answer : partly(), operations, firstPage };
@@ -219,7 +224,12 @@ export async function playForm(
   try {
     return { result: await definitionOf(known).run(known, scope), operations };
   } catch (thrown) {
-    if (thrown instanceof Recorded) return { result: around.answer, operations };
+    if (thrown instanceof Recorded) {
+      const refusal = known.block === 'request' ? refusalIn(around.answer, known) : undefined;
+      if (refusal === undefined) return { result: around.answer, operations };
+      const error = { message: `The service refused: ${refusal}`, at: undefined };
+      return { result: UNKNOWN, operations, error };
+    }
     // A value in place of a missing field may be the unknown one.
     const error = errorOf(form, thrown);
     return { result: UNKNOWN, operations, error: isUnknown(error.message) ? undefined : error };

@@ -6,7 +6,7 @@ import { type ExampleKeys, joined, withWrites, writesAmong } from './example-key
 
 type StoreMethods = Pick<
   FormCloud,
-  'get' | 'put' | 'putIfAbsent' | 'delete' | 'merge' | 'lattice' | 'query'
+  'get' | 'put' | 'putIfAbsent' | 'update' | 'delete' | 'merge' | 'lattice' | 'query'
 >;
 
 const KIND_NAMES: Readonly<Record<CapsuleKind, string>> = {
@@ -56,6 +56,11 @@ export function recordingStore(keys: ExampleKeys, operations: PreviewOperation[]
       else operations.push({ kind: 'get', key: String(key), value: stored });
       if (stored === UNKNOWN) throw unknownResult();
       return stored === undefined;
+    },
+    async update(key, change) {
+      const value = change(await store.get(key));
+      await store.put(key, value);
+      return value;
     },
     async delete(key) {
       operations.push({ kind: 'delete', key: String(key), stored: read(key) });

@@ -1,39 +1,19 @@
 /** The warnings of a *For each*. Pure. */
+import { isUnsafeMethod } from '../../base/blocks/code/send.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
-import { needsTurns } from '../../base/document/box-nodes.ts';
-import { optionsOf } from '../../base/document/document.ts';
 import { addCommands, removeCardCommands } from '../drawing/card-edits.ts';
 import type { CardFinding, Finding, Fix } from '../drawing/finding.ts';
-import { formCommands, rowOf } from '../drawing/form-edits.ts';
+import { formCommands } from '../drawing/form-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 
 type Warning = Omit<Finding, 'severity'>;
 
 const isUnsafe = ({ form }: Card): boolean =>
-  form?.block === 'request' && !/^(?:GET|HEAD|OPTIONS)$/u.test(form.method);
+  form?.block === 'request' && isUnsafeMethod(form.method);
 
 /** Such a card depends on another service, so it may fail in any run. */
 const callsOut = ({ kind, row }: Card): boolean =>
   ['request', 'function', 'dag'].includes(kind) || row.some(callsOut);
-
-function orderWarningOf(box: Card): Warning | undefined {
-  const { node } = box;
-  if (node.concurrency === 1 || !needsTurns(rowOf(box))) return undefined;
-  const options = { ...optionsOf(node), concurrency: 1 };
-  return {
-    kind: 'item-order',
-    headline: [
-      'Items write keys in any order.',
-      'If two of them write the same key, the last item may not win.',
-    ],
-    fixes: [
-      {
-        label: 'Let the items take turns',
-        edit: () => [{ type: 'set-options', id: node.id, options }],
-      },
-    ],
-  };
-}
 
 function firstIfWarningOf({ id, form: filter, row: [first] }: Card): Warning | undefined {
   if (filter?.block !== 'each' || first?.form?.block !== 'if') return undefined;
@@ -64,19 +44,6 @@ function firstIfWarningOf({ id, form: filter, row: [first] }: Card): Warning | u
       'It never runs again, even if it changes. An item that the filter leaves out stays new.',
     ],
     fixes: isAlone || !matches.has('any') ? [fix] : [],
-  };
-}
-
-function resendInsideOf({ row }: Card): Warning | undefined {
-  const sender = row.find(isUnsafe);
-  const follower = sender && row.slice(row.indexOf(sender) + 1).find(callsOut);
-  if (sender === undefined || follower === undefined) return undefined;
-  return {
-    kind: 'resent-item',
-    headline: [
-      `${sender.id} may be sent again.`,
-      `If ${follower.id} fails, the item stays new. The repeat has the same idempotency key.`,
-    ],
   };
 }
 
@@ -130,12 +97,9 @@ function resendBehindOf(sketch: Sketch, { id, row }: Card): Warning | undefined 
 
 export const boxWarnings = (sketch: Sketch): CardFinding[] =>
   sketch.drawing.cards.flatMap((box) => {
-    if (box.form?.block !== 'each') return [];
-    const ofNewItems =
-      box.form.onlyNew === undefined
-        ? []
-        : [firstIfWarningOf(box), resendInsideOf(box), resendBehindOf(sketch, box)];
-    return [orderWarningOf(box), ...ofNewItems].flatMap((warning): CardFinding | [] =>
-      warning === undefined ? [] : { ...warning, severity: 'warning', card: box.id },
+    if (box.form?.block !== 'each' || box.form.onlyNew === undefined) return [];
+    return [firstIfWarningOf(box), resendBehindOf(sketch, box)].flatMap(
+      (warning): CardFinding | [] =>
+        warning === undefined ? [] : { ...warning, severity: 'warning', card: box.id },
     );
   });

@@ -34,7 +34,7 @@ function drawnTextOf(program: Program | undefined, records: readonly EventRecord
     if (stemOf(path) === FORM_FUNCTIONS.row) return 'a For each';
     const box = boxes.find(({ nodes }) => nodes.includes(node));
     if (box === undefined || node === box.id) return path;
-    if (node === box.entry) return `${box.id}’s filter`;
+    if (node === box.entry) return `${box.id}’s list`;
     if (index === undefined) return box.id;
     const { label } = itemOf(box, started.get(path)?.[box.node.each ?? ''], Number(index));
     return `${label} of ${box.id}`;

@@ -1,5 +1,5 @@
 /** The outcome of each item of a *For each* in a run, and the number of items at each of its blocks. Pure. */
-import type { CallRun, NodeRun } from '@stormglass/contract';
+import { type CallRun, type NodeRun, returnedErrorOf } from '@stormglass/contract';
 import { type NodeId, parseJsonText } from '@stormglass/core';
 import { storedFormOf } from '../document/forms.ts';
 import type { Card } from './drawing.ts';
@@ -58,14 +58,16 @@ const onlyOf = ([first, second]: readonly Card[]) => (second === undefined ? fir
 
 function endOf(
   box: Card,
-  { status, error, result }: CallRun,
+  { status, error: thrown, result }: CallRun,
 ): Pick<ItemRun, 'outcome' | 'at' | 'message'> {
-  if (status === 'failed') {
+  const isRow = storedFormOf(box.node)?.block === 'row';
+  const error = thrown ?? (isRow ? returnedErrorOf(result) : undefined);
+  if (status === 'failed' || error !== undefined) {
     const at = onlyOf(box.row) ?? failedBlockOf(error?.name)?.node;
     return { outcome: 'failed', at, message: error?.message };
   }
   if (status !== 'succeeded') return { outcome: 'open' };
-  const end = storedFormOf(box.node)?.block === 'row' ? parsed(result) : undefined;
+  const end = isRow ? parsed(result) : undefined;
   if (memberAt(end, ['isSkipped']) !== true) return { outcome: 'passed' };
   const at = memberAt(end, ['at']);
   const conditions = box.row.filter(({ kind }) => kind === 'if');

@@ -4,47 +4,20 @@ import type { Command } from './command.ts';
 import type { DagDocument } from './document.ts';
 import { formCommand } from './form-command.ts';
 import { isChip, isFieldChip, originOf } from './form-values.ts';
-import { FORM_PORT, type FormOf, type RowForm, storedFormOf } from './forms.ts';
+import { FORM_PORT, type FormOf, storedFormOf } from './forms.ts';
 
 /** The member of a `KeyedItem` that has its name. */
 const ITEM_KEY = 'id';
 
-/** Whether the result depends on the order of the items. Merges commute, so they need no order. */
-export const needsTurns = (row: readonly { readonly block: string }[]): boolean =>
-  row.some(({ block }) => ['get', 'put', 'delete'].includes(block));
-
-/** @param isEdited false for a stored row, which must keep its behaviour */
-function withTurns(node: DagNode, { withoutGet, ...form }: FormOf<'row'>, isEdited: boolean) {
-  const { concurrency } = node;
-  const hasGet = form.row.some(({ block }) => block === 'get');
-  const takesTurns = hasGet || (needsTurns(form.row) && (isEdited || withoutGet !== undefined));
-  if (!takesTurns) return { form, concurrency: withoutGet ? withoutGet.concurrency : concurrency };
-  const earlier = concurrency === 1 ? withoutGet : { concurrency };
-  return { form: { ...form, ...(earlier && { withoutGet: earlier }) }, concurrency: 1 };
-}
-
-function rowIn({ nodes }: DagDocument, id: string): readonly RowForm[] | undefined {
-  const form = storedFormOf(nodes.find((node) => node.id === id));
-  return form?.block === 'row' ? form.row : undefined;
-}
-
-function itemCommands(before: DagDocument, node: DagNode, filter: FormOf<'each'>): Command[] {
+function itemCommands(node: DagNode, filter: FormOf<'each'>): Command[] {
   const stored = storedFormOf(node);
   if (stored?.block !== 'row') return [];
-  const earlierRow = rowIn(before, node.id);
-  const isEdited = earlierRow !== undefined && needsTurns(stored.row) && !needsTurns(earlierRow);
-  const {
-    form: { isKeyed: wasKeyed, ...form },
-    concurrency,
-  } = withTurns(node, stored, isEdited);
+  const { isKeyed: wasKeyed, ...form } = stored;
   const isKeyed = (filter.keyBy ?? filter.onlyNew) !== undefined;
   const eachKey = isKeyed ? ITEM_KEY : wasKeyed ? undefined : node.eachKey;
   const continueOnError = filter.onlyNew === undefined ? node.continueOnError : true;
   return [
-    formCommand(
-      { ...node, concurrency, eachKey, continueOnError },
-      isKeyed ? { ...form, isKeyed } : form,
-    ),
+    formCommand({ ...node, eachKey, continueOnError }, isKeyed ? { ...form, isKeyed } : form),
   ];
 }
 
@@ -79,7 +52,7 @@ export const boxCommands = (before: DagDocument, { nodes }: DagDocument): Comman
     const mayFail = item.continueOnError === true || stored.onlyNew !== undefined;
     const uniqueBy = isRow ? undefined : uniqueByOf(before, list, item);
     return [
-      ...itemCommands(before, item, stored),
+      ...itemCommands(item, stored),
       formCommand(count, { ...form, isRow, mayFail }),
       // A function gets the bare item, so the first node cannot give it a key.
       formCommand(list, {
@@ -97,10 +70,16 @@ export function newSeenPrefix(subject: string): string {
   return `seen:${subject.replaceAll(/[^\w-]/gu, '').slice(0, 24) || 'items'}-${random}:`;
 }
 
+/** The prefix under which a box remembers its items, or did until *Only new items* was switched off. */
+export function seenPrefixOf(node: DagNode): string | undefined {
+  const form = storedFormOf(node);
+  return form?.block === 'each' ? (form.onlyNew?.prefix ?? form.lastPrefix) : undefined;
+}
+
 /** A copy of a box must not take the items of its original for its own. */
 export function withNewSeenPrefix(node: DagNode): DagNode {
   const form = storedFormOf(node);
-  if (form?.block !== 'each' || (form.onlyNew ?? form.lastPrefix) === undefined) return node;
+  if (form?.block !== 'each' || seenPrefixOf(node) === undefined) return node;
   const { onlyNew, lastPrefix: _ofOriginal, ...plain } = form;
   const subject = onlyNew?.prefix.replaceAll(/^seen:|-\w+:$/gu, '') ?? '';
   const copy = onlyNew

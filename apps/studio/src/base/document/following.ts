@@ -26,9 +26,22 @@ function partsCommands({ nodes }: DagDocument, node: DagNode, form: StoredForm):
   return [formCommand(node, { ...form, block: 'parts', names: [...new Set(headers)].toSorted() })];
 }
 
-function ownCommands(document: DagDocument, node: DagNode): Command[] {
+/** A function cannot read the options of its node, so the form repeats those that a request has to respect. */
+function optionCommands(node: DagNode, form: StoredForm): Command[] {
+  if (form.block !== 'request' && form.block !== 'row') return [];
+  const { timeoutMs: timeLimitMs, retry } = node;
+  const retries = retry?.when === undefined ? retry?.maxRetries : undefined;
+  const entries = Object.entries({ timeLimitMs, ...(form.block === 'row' && { retries }) });
+  const changed = entries.filter(([name, value]) => Reflect.get(form, name) !== value);
+  return changed.length === 0
+    ? []
+    : [formCommand(node, { ...form, ...Object.fromEntries(changed) })];
+}
+
+function ownCommands(before: DagDocument, document: DagDocument, node: DagNode): Command[] {
   const form = storedFormOf(node);
-  return form?.block === 'parts' ? partsCommands(document, node, form) : [];
+  if (form?.block === 'parts') return partsCommands(document, node, form);
+  return form === undefined || before.nodes.includes(node) ? [] : optionCommands(node, form);
 }
 
 const exactly = (edge: DagEdge): string => `${edgeKey(edge)} ${edge.required}`;
@@ -74,7 +87,7 @@ export function followingOf(before: DagDocument, drawn: DagDocument, own: readon
   };
   const isRedrawn = drawn.nodes !== before.nodes || drawn.edges !== before.edges;
   if (isRedrawn) {
-    apply(drawn.nodes.flatMap((node) => ownCommands(drawn, node)));
+    apply(drawn.nodes.flatMap((node) => ownCommands(before, drawn, node)));
     apply(boxCommands(before, document));
     apply(portChipCommands(before, document));
     apply(fieldCommands(document));

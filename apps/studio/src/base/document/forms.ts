@@ -29,20 +29,43 @@ export interface Limit {
   readonly thenStop?: true | undefined;
 }
 
-/** The setting *Read all pages* of a GET. A path is a list of names in a page's body. */
+/**
+ * The setting *Read all pages*. A path is a list of names in a page's body, or the one name `header:NAME`.
+ */
 export interface Pages extends Limit {
-  readonly by: 'link' | 'cursor' | 'number';
+  readonly by: 'link' | 'cursor' | 'last-item' | 'offset' | 'number';
   /** Empty if the body is the list. */
   readonly items: readonly string[];
-  /** The path of the link or the cursor. Without one, the link is in the header `Link`. */
+  /**
+   * The path of the link or the cursor, or that of the field in the last item. With a link, no path means
+   * that the way is not known: the block follows a header `Link` if one comes.
+   */
   readonly next?: readonly string[] | undefined;
-  /** The name of the cursor or the page number in the URL's query. */
+  /** The name under which the request carries the cursor, the offset or the page number. */
   readonly parameter?: string | undefined;
+  /** The parameter is a member of the request's body, with dots for a nested one. Otherwise it is in the query. */
+  readonly isInBody?: true | undefined;
+  /** A page without the list counts as empty. */
+  readonly mayLackList?: true | undefined;
+  /** The paths, joined by dots, of members that only seem to be about pages. */
+  readonly ignored?: readonly string[] | undefined;
+  /** *Send it* has reached a second page in this way. */
+  readonly isTested?: true | undefined;
 }
 
 /** The setting *Only new items*. The box remembers each id in a key that begins with the prefix. */
 export interface OnlyNew extends Limit {
   readonly prefix: string;
+}
+
+/** Which answers fail a request, apart from those with a status of 400 or more. */
+export interface AnswerRules {
+  /** A body such as `{"ok": false}` is the block's result. By default it is a failure. */
+  readonly acceptsRefusals?: true | undefined;
+  /** A body fails the block if it has this text at the path, or with an empty text, if it has any value there. */
+  readonly failsIf?: { readonly field: readonly string[]; readonly is: string } | undefined;
+  /** After a 302, an unsafe request continues as a GET. By default it fails. */
+  readonly follows302?: true | undefined;
 }
 
 interface Message {
@@ -76,7 +99,8 @@ export type Form =
       readonly method: string;
       readonly url: FormValue;
       readonly pages?: Pages | undefined;
-    } & Message)
+    } & Message &
+      AnswerRules)
   | ({ readonly block: 'if' } & Conditions)
   | ({
       readonly block: 'each';
@@ -124,8 +148,8 @@ export type StoredForm = (
       readonly row: readonly RowForm[];
       /** Each item arrives with its key, as a `KeyedItem`. */
       readonly isKeyed?: true | undefined;
-      /** The node's setting before a block that uses a key made its items take turns. */
-      readonly withoutGet?: Pick<DagNode, 'concurrency'> | undefined;
+      /** The `maxRetries` of its node, if that tries again after every error. */
+      readonly retries?: number | undefined;
     }
   | {
       readonly block: 'count';
@@ -142,6 +166,8 @@ export type StoredForm = (
   readonly from?: readonly (string | null)[] | undefined;
   /** The ones that give the request. Its caller gets 400 for a field that cannot be used. */
   readonly ofCaller?: readonly string[] | undefined;
+  /** The `timeoutMs` of a node that sends requests, so that it begins no pause which outlasts its call. */
+  readonly timeLimitMs?: number | undefined;
   /** The block takes its error line for such a field instead. Only stored forms have this setting. */
   readonly catchesFields?: true | undefined;
 };

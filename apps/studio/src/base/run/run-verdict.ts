@@ -38,7 +38,8 @@ function blockOf({ node: path = '', thrown }: RunFailure, { program, nodes }: Ju
     ? sentenceOfCard(inner, program)
     : sentenceOf(node, program, call?.arguments);
   const hasBadInput = sentence && faultOf(sentence, thrown)?.isOfInput === true;
-  return sentence && { card: box?.id ?? node.id, call, sentence, hasBadInput };
+  const isOfBox = box?.entry === node.id;
+  return sentence && { card: box?.id ?? node.id, call, sentence, hasBadInput, isOfBox };
 }
 
 export type RunVerdict =
@@ -133,7 +134,12 @@ export function verdictText(verdict: RunVerdict): string {
     case 'stopped':
       return `${verdict.failure.node ?? 'The run'} ${verdict.cause}`;
     case 'failed': {
-      const place = verdict.block ? partsText(verdict.block.sentence.brief) : verdict.failure.node;
+      const { block, failure } = verdict;
+      const place = block?.isOfBox
+        ? block.card
+        : block
+          ? partsText(block.sentence.brief)
+          : failure.node;
       return `${place ?? 'The run'} failed: ${verdict.cause}`;
     }
     case 'anomaly':

@@ -24,7 +24,6 @@ import { ExampleFoot, Problem } from '../ExampleFoot.tsx';
 import { FormBody, type PanelProps } from '../FormBody.tsx';
 import { canKeyItems } from '../../drawing/code-updates.ts';
 import { useSketch } from '../../drawing/use-drawing.ts';
-import { needsTurns } from '../../../base/document/box-nodes.ts';
 import { useNodeRun } from '../../../base/document/use-node-run.ts';
 import { ItemTable } from './ItemTable.tsx';
 import { OnlyNewRows } from './OnlyNewRows.tsx';
@@ -41,6 +40,11 @@ const VERBS: Readonly<Partial<Record<string, string>>> = {
 const IF_FAILED = [
   { id: 'fails', label: 'The run fails' },
   { id: 'goes-on', label: 'The others continue' },
+] as const;
+
+const ORDERS = [
+  { id: 'in-order', label: 'In order' },
+  { id: 'at-once', label: 'Several at once' },
 ] as const;
 
 function Step({ card, preview }: { readonly card: Card; readonly preview: CardPreview }) {
@@ -99,8 +103,6 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
   // Until its first edit, a box with older code has the key on its node.
   const keyBy = form.onlyNew === undefined ? (form.keyBy ?? node.eachKey) : undefined;
   const continues = node.continueOnError === true;
-  const takesTurns =
-    node.concurrency === 1 && needsTurns(card.row.map(({ kind }) => ({ block: kind })));
   const atOnce = node.concurrency ?? FLOW_LIMITS.concurrencyDefault;
   return (
     <>
@@ -140,24 +142,33 @@ function LastRows({ card, form, edit }: PanelProps<'each'>) {
       </Fold>
       <MoreRow
         card={card}
-        summary={`${atOnce === 1 ? 'One after the other' : `${atOnce} concurrently`}${keyBy === undefined ? '' : `, told apart by ${keyBy}`}`}
+        summary={`${atOnce === 1 ? 'In order' : `${atOnce} at once`}${keyBy === undefined ? '' : `, told apart by ${keyBy}`}`}
       >
-        <LiveField
-          label="Concurrent items"
-          placeholder={`${FLOW_LIMITS.concurrencyDefault}`}
-          hint={
-            takesTurns
-              ? 'With a Get, Put or Delete inside, items take turns, so that items with the ' +
-                'same key run in order.'
-              : undefined
-          }
-          isDisabled={takesTurns}
-          value={node.concurrency}
-          check={(text) => countError(text, 1, FLOW_LIMITS.concurrencyMax)}
-          onChange={(text = '') =>
-            changeOptions(node, 'concurrent items', { concurrency: countOf(text) })
+        <Segments
+          label="The items run"
+          choices={ORDERS}
+          value={atOnce === 1 ? 'in-order' : 'at-once'}
+          onChange={(id) =>
+            changeOptions(
+              node,
+              'order of the items',
+              { concurrency: id === 'in-order' ? 1 : undefined },
+              'once',
+            )
           }
         />
+        {atOnce !== 1 && (
+          <LiveField
+            label="Items at once"
+            placeholder={`${FLOW_LIMITS.concurrencyDefault}`}
+            hint="Their requests can overtake each other. Below Serializable, so can their puts."
+            value={node.concurrency}
+            check={(text) => countError(text, 2, FLOW_LIMITS.concurrencyMax)}
+            onChange={(text = '') =>
+              changeOptions(node, 'items at once', { concurrency: countOf(text) })
+            }
+          />
+        )}
         {form.onlyNew === undefined && (
           <LiveField
             label="Items are told apart by"

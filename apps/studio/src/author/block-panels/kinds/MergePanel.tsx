@@ -104,7 +104,7 @@ export function MergePanel(props: PanelProps<'merge'>) {
         <Hint>
           {card.box === undefined
             ? `Later blocks get ${gives} as this run sees it. That may lack ${lacks} at the same time. The store gets every contribution.`
-            : 'Nothing inside a For each, since items run concurrently. Get the key after the box.'}
+            : 'Nothing inside a For each, since items may run at once. Get the key after the box.'}
         </Hint>
         <Hint>
           {noun} cannot expire. To get a new one each day, put <i>start day</i> into its key.

@@ -71,7 +71,7 @@ export function OnlyNewRows({ card, form, preview, edit }: PanelProps<'each'>) {
           <Hint>
             Each id is kept in a key under{' '}
             <Link href={keysAddress(onlyNew.prefix)}>{onlyNew.prefix}</Link>. An item that fails
-            stays new.
+            stays new, and its requests that took effect are not sent again.
           </Hint>
           <LimitRow
             plural="new items"

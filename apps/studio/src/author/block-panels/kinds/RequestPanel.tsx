@@ -33,12 +33,16 @@ import { pasteCurl, type Pasted, pastedStore, withHeldTokens } from '../../pasti
 import { SecretNotices, SecretOffers } from '../SecretNotices.tsx';
 import { tokensIn } from '../../pasting/tokens.ts';
 import { readable } from '../../../base/blocks/preview.ts';
-import { PagesRows } from './PagesRows.tsx';
+import { AnswerRuleRows } from './AnswerRuleRows.tsx';
+import { PagesRows, RarePagesRows } from './PagesRows.tsx';
 import styles from '../BlockPanels.module.css';
 
 type Request = FormOf<'request'>;
 
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
+
+/** A search often takes its terms, and its cursor, in the body of a POST. */
+const canPage = ({ method }: Pick<Request, 'method'>) => method === 'GET' || method === 'POST';
 
 function Differences({ pasted }: { readonly pasted: Pasted }) {
   const [isShown, setShown] = useState(false);
@@ -106,7 +110,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
 
   const edit: Edit<Partial<Request>> = (change, how) => {
     const { pages, ...rest } = { ...form, ...change };
-    const next = pages !== undefined && rest.method === 'GET' ? { ...rest, pages } : rest;
+    const next = pages !== undefined && canPage(rest) ? { ...rest, pages } : rest;
     props.edit(how === undefined ? withHeldTokens(withWholeUrl(next)) : next, how);
   };
   function changeLater(change: (now: Request) => Request) {
@@ -134,6 +138,14 @@ export function RequestPanel(props: PanelProps<'request'>) {
   const page = form.pages === undefined ? preview?.origin && preview.result : preview?.firstPage;
   const hasRun = useNodeRun(card.node.id) !== undefined;
   const offers = <SecretOffers form={form} onChange={changeLater} />;
+  const pagesRows = <PagesRows form={form} page={page} onEdit={edit} />;
+  const more = (
+    <>
+      {pasted === undefined && tokensIn(form).length > 0 && offers}
+      {form.pages && <RarePagesRows pages={form.pages} onEdit={edit} />}
+      <AnswerRuleRows form={form} onEdit={edit} />
+    </>
+  );
   const foot = (
     <ExampleFoot
       title="It will send"
@@ -141,13 +153,15 @@ export function RequestPanel(props: PanelProps<'request'>) {
       action={preview?.origin === undefined && !hasRun ? 'Nothing has been sent.' : undefined}
       form={shown}
       preview={preview}
-      after={<AnswerRow card={card.id} form={form} preview={preview} />}
+      after={<AnswerRow card={card.id} form={form} preview={preview} onChange={changeLater} />}
     >
       {preview?.operations.map((operation, at) =>
         at > 0 && operation.kind === 'request' ? (
           <div key={at}>
             <hr />
-            <b>GET</b> {readable(operation.url)} <i>is the next page, not sent yet</i>
+            <b>{operation.method}</b> {readable(operation.url)}{' '}
+            {form.pages?.isInBody && `${readable(operation.body ?? '')} `}
+            <i>is the next page</i>
           </div>
         ) : (
           <OperationLines key={at} card={card.id} form={shown} operation={operation} />
@@ -156,11 +170,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
     </ExampleFoot>
   );
   return (
-    <FormBody
-      {...props}
-      foot={foot}
-      more={pasted === undefined && tokensIn(form).length > 0 && offers}
-    >
+    <FormBody {...props} foot={foot} more={more}>
       <div
         className={styles['form']}
         onPasteCapture={paste}
@@ -194,11 +204,12 @@ export function RequestPanel(props: PanelProps<'request'>) {
           />
         </Line>
         {host !== undefined && <AllowHost hosts={[host]} />}
-        {form.method === 'GET' && <PagesRows form={form} page={page} onEdit={edit} />}
+        {form.method === 'GET' && pagesRows}
         <HeaderRows message={form} onEdit={edit} />
         {(form.body !== undefined || !/^(?:GET|HEAD)$/u.test(form.method)) && (
           <BodyRows message={form} onEdit={edit} />
         )}
+        {form.method === 'POST' && pagesRows}
       </div>
     </FormBody>
   );

@@ -5,7 +5,11 @@ import type { NodeId } from '@stormglass/core';
 import { type RefObject, useEffect, useEffectEvent } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { START } from '../../../base/blocks/drawing.ts';
-import { getDocument, performGesture } from '../../../base/document/document-store.ts';
+import {
+  documentStore,
+  getDocument,
+  performGesture,
+} from '../../../base/document/document-store.ts';
 import type { DagDocument } from '../../../base/document/document.ts';
 import { getCallees } from '../../../base/document/callee-store.ts';
 import { selectionStore, selectMany } from '../../../base/document/selection-store.ts';
@@ -77,7 +81,13 @@ export const nodesText = (ids: Iterable<NodeId>): string => {
 
 /** Inserts a copied part into the open document and selects it. `ids` are the new cards. */
 export function insertPart(backend: Backend, part: DagDocument, verb: string) {
-  const { commands, ids: nodes, leftOut } = pasteOf(getDocument(), part, getCallees(backend));
+  const { history, saved } = documentStore.getState();
+  const earlier = [...history.documents, ...(saved ? [saved.document] : [])];
+  const {
+    commands,
+    ids: nodes,
+    leftOut,
+  } = pasteOf(getDocument(), part, getCallees(backend), earlier);
   const { ownerOf } = getSketch(backend).after(commands).drawing;
   const owners = [...new Set(nodes.map((id) => ownerOf.get(id) ?? id))];
   const ids = owners.length > 1 ? owners.filter((id) => id !== START) : owners;

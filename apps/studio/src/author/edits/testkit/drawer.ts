@@ -108,7 +108,8 @@ export class Drawer {
   change = (id: string, form: Form) => this.edit(formCommands(this.sketch, id, form, functionOf));
   remove = (...ids: string[]) => this.edit(removeCardCommands(this.sketch, ids, functionOf));
   copy = (...ids: string[]) => copyOf(this.sketch, ids);
-  paste = (part: DagDocument) => this.edit(pasteOf(this.sketch.document, part, CALLEES).commands);
+  paste = (part: DagDocument) =>
+    this.edit(pasteOf(this.sketch.document, part, CALLEES, this.history.documents).commands);
 
   /** @param line as in `a > b` */
   cut(line: string) {

@@ -21,6 +21,7 @@ interface Expiry {
 export interface FormCloud extends Cloud {
   readonly put: (key: unknown, value: unknown, options?: Expiry) => Promise<void>;
   readonly putIfAbsent: (key: unknown, value: unknown, options?: Expiry) => Promise<boolean>;
+  readonly update: (key: unknown, change: (value: unknown) => unknown) => Promise<unknown>;
   readonly delete: (key: unknown) => Promise<void>;
   readonly merge: (key: unknown, lattice: Lattice) => Promise<void>;
   readonly lattice: {
@@ -33,7 +34,13 @@ export interface FormCloud extends Cloud {
     limit: number;
     cursor?: string;
   }) => Promise<{ readonly rows: readonly FoundRow[]; readonly cursor?: string | undefined }>;
-  readonly invocation: { readonly key: string; readonly startedAt: string };
+  readonly invocation: {
+    readonly id: string;
+    readonly key: string;
+    readonly retry: number;
+    readonly startedAt: string;
+  };
+  readonly sleep: (ms: number) => Promise<void>;
   readonly resumeUrl: (wait: string) => Promise<string>;
   readonly resume: (
     run: { dag: string; name: unknown },
@@ -52,6 +59,10 @@ export interface Scope {
   readonly ofCaller?: StoredForm['ofCaller'];
   /** An empty string counts as missing, unless its chip allows it. */
   readonly isInUrl?: boolean;
+  /** When the call's time is up, by `performance.now()`. The first block that sends sets it. */
+  readonly deadlineMs?: number | undefined;
+  /** A request fails shortly before the deadline, so that the call can still return what it has done. */
+  readonly endsInTime?: boolean;
 }
 
 export type Sources = Pick<Scope, 'results' | 'ofCaller'>;

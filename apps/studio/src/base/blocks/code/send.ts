@@ -1,44 +1,99 @@
 /** Sends a request whose fields are filled in, and reads its response. */
 import { textOfBody } from '@stormglass/core';
-import type { Cloud } from './block-cloud.ts';
+import type { AnswerRules } from '../../document/forms.ts';
 import { parseWithLongIds } from './long-ids.ts';
+import { awaitPause, beginPause } from './pauses.ts';
+import { refusalIn } from './refusals.ts';
+import type { Scope } from './scope.ts';
 
 export type Sender = (
   url: string,
-  request: { method: string; headers: Headers; body: BodyInit | null; stopAt301: boolean },
+  request: {
+    method: string;
+    headers: Headers;
+    body: BodyInit | null;
+    stopAt302: boolean;
+    judgeBody: boolean;
+    signal: AbortSignal | null;
+  },
 ) => Promise<Response>;
 
+export interface FilledRequest {
+  readonly url: string;
+  readonly method: string;
+  readonly headers: Headers;
+  readonly body: unknown;
+}
+
+export interface Answer {
+  readonly body: unknown;
+  readonly headers: Headers;
+  /** The address that has answered, which a redirect changes. */
+  readonly url: string;
+}
+
+export const isUnsafeMethod = (method: string): boolean => !/^(?:GET|HEAD|OPTIONS)$/iu.test(method);
+
 export async function send(
-  url: string,
-  method: string,
-  headers: Headers,
-  value: unknown,
-  cloud: Pick<Cloud, 'invocation'>,
-  sender: Sender = fetch,
-): Promise<unknown> {
-  // A repeated call has the same key, so that a service can act only once.
-  if (!headers.has('idempotency-key')) headers.set('idempotency-key', cloud.invocation.key);
-  const body = value === undefined ? null : bodyOf(value, headers);
-  // After a 301, fetch would repeat a POST as a GET. That would succeed, although nothing was created.
-  const stopAt301 = !/^(?:GET|HEAD|OPTIONS)$/iu.test(method);
-  const response = await sender(url, { method, headers, body, stopAt301 });
+  request: FilledRequest,
+  rules: AnswerRules,
+  scope: Scope,
+): Promise<Answer> {
+  const response = await sendAfterPauses(request, rules, scope);
   const type = response.headers.get('content-type') ?? '';
   const bytes = new Uint8Array(await response.arrayBuffer());
   const text = textOfBody(bytes, type, TextDecoder)?.replace(/^\uFEFF/u, '');
   if (!response.ok) {
     const cause = new Error((text ?? new TextDecoder().decode(bytes)).slice(0, 500));
-    const address = response.status === 301 ? newAddressOf(response) : undefined;
-    const moved = address ? `: it has moved to ${address}. Send the ${method} to that URL` : '';
-    const error = new Error(`The service answered ${response.status}${moved}.`, { cause });
-    throw Object.assign(error, { code: response.status });
+    const message = `The service answered ${response.status}${adviceOn(response, request.method)}.`;
+    throw Object.assign(new Error(message, { cause }), { code: response.status });
   }
-  // The service has acted, so a body that cannot be read is kept as it came.
-  if (text === undefined) return bytes;
+  const body = text === undefined ? bytes : valueOfText(text, type);
+  const refusal = refusalIn(body, rules);
+  if (refusal !== undefined)
+    throw Object.assign(new Error(`The service refused: ${refusal}`), { code: 'refused' });
+  return { body, headers: response.headers, url: response.redirected ? response.url : request.url };
+}
+
+// A service that answers 429 has not acted, so the same request follows the pause.
+async function sendAfterPauses(request: FilledRequest, rules: AnswerRules, scope: Scope) {
+  const { url, method } = request;
+  const { cloud, deadlineMs = Infinity, endsInTime = false } = scope;
+  const sender: Sender = scope.sender ?? fetch;
+  const headers = new Headers(request.headers);
+  // A repeated call has the same key, so that a service can act only once.
+  if (!headers.has('idempotency-key')) headers.set('idempotency-key', cloud.invocation.key);
+  const body = request.body === undefined ? null : bodyOf(request.body, headers);
+  // After a 302, fetch would repeat a POST as a GET. That succeeds, even if nothing was created.
+  const stopAt302 = isUnsafeMethod(method) && rules.follows302 !== true;
+  // The server then knows that a refusal has not acted, and lets another try ask again.
+  const judgeBody = rules.acceptsRefusals !== true;
+  for (let pauses = 0; ; pauses += 1) {
+    await awaitPause(url, scope);
+    const signal = endsInTime
+      ? AbortSignal.timeout(Math.max(1, Math.floor(deadlineMs - performance.now())))
+      : null;
+    const response = await sender(url, { method, headers, body, stopAt302, judgeBody, signal });
+    if (response.status !== 429) return response;
+    beginPause(url, response.headers, pauses, scope);
+    await response.arrayBuffer();
+  }
+}
+
+// The service has acted, so a body that cannot be read is kept as it came.
+function valueOfText(text: string, type: string): unknown {
   try {
     return /json/iu.test(type) ? parseWithLongIds(text) : text;
   } catch {
     return text;
   }
+}
+
+function adviceOn(response: Response, method: string): string {
+  const address = response.status === 302 ? newAddressOf(response) : undefined;
+  return address === undefined
+    ? ''
+    : `, and points to ${address}. Send the ${method} to that URL. If the service answers so after it has acted, tick “Follow a 302”`;
 }
 
 function newAddressOf({ headers, url }: Response): string | undefined {

@@ -1,10 +1,9 @@
 /** The block *Delete a key*. */
 import type { FormOf } from '../../../document/forms.ts';
 import type { Scope } from '../../code/scope.ts';
-import { fillNeeded } from '../../code/fill.ts';
-import { inKey } from '../../code/in-key.ts';
+import { fillKey } from '../../code/in-key.ts';
 
 // The key is removed when the run commits. It need not exist.
 export async function playDelete(form: FormOf<'delete'>, scope: Scope): Promise<void> {
-  await scope.cloud.delete(await fillNeeded(form.key, scope, inKey));
+  await scope.cloud.delete(await fillKey(form.key, scope));
 }

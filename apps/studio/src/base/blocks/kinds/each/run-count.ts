@@ -3,12 +3,13 @@ import type { FormOf } from '../../../document/forms.ts';
 import type { Scope } from '../../code/scope.ts';
 import { fill } from '../../code/fill.ts';
 import { failedBlockOf } from './failed-block.ts';
-import type { Filtered, KeyedItem } from './run.ts';
+import type { Done, Filtered, KeyedItem } from './run.ts';
 
 interface End {
   readonly error?: { readonly name?: string };
   readonly result?: unknown;
   readonly isSkipped?: true;
+  readonly done?: Done;
 }
 
 export async function playCount(form: FormOf<'count'>, scope: Scope) {
@@ -16,10 +17,12 @@ export async function playCount(form: FormOf<'count'>, scope: Scope) {
   const ends: unknown[] = Object(await fill(form.results, scope));
   if (filtered.isKeyed !== true) return countOf(form, filtered, ends);
   const keyed: readonly KeyedItem[] = Object(filtered.items);
-  // A failed item stays new, so that the next run tries it again.
-  for (const [at, { claim }] of keyed.entries())
-    if (claim !== undefined && Object(ends[at]).error !== undefined)
-      await scope.cloud.delete(claim);
+  // A failed item stays new, so that the next run tries it again. Its claim keeps what has taken effect.
+  for (const [at, { claim, done: earlier }] of keyed.entries()) {
+    const { error, done = earlier }: End = Object(ends[at]);
+    if (claim === undefined || error === undefined) continue;
+    await (done === undefined ? scope.cloud.delete(claim) : scope.cloud.put(claim, { done }));
+  }
   return countOf(form, { ...filtered, items: keyed.map(({ item }) => item) }, ends);
 }
 

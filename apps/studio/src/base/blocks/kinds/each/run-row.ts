@@ -1,7 +1,7 @@
 /** The node of a *For each* that is called for each item. */
 import type { FormOf, RowForm } from '../../../document/forms.ts';
 import { withFailedBlock } from './failed-block.ts';
-import type { KeyedItem } from './run.ts';
+import type { Done, KeyedItem } from './run.ts';
 import { playAdd } from '../add/run.ts';
 import { playGet } from '../get/run.ts';
 import { playIf } from '../if/run.ts';
@@ -10,27 +10,78 @@ import { playPut } from '../put/run.ts';
 import { playRequest } from '../request/run.ts';
 import { playResume } from '../resume/run.ts';
 import type { Scope } from '../../code/scope.ts';
+import { deadlineAfter } from '../../code/pauses.ts';
+import { isUnsafeMethod } from '../../code/send.ts';
 import { playDelete } from '../delete/run.ts';
 import { playMerge } from '../merge/run.ts';
 
 // The item passes all blocks of the row, unless an If says No.
-export async function playRow({ row, isKeyed }: FormOf<'row'>, scope: Scope) {
+export async function playRow(form: FormOf<'row'>, scope: Scope) {
+  const { row, isKeyed, retries = 0 } = form;
   const { cloud, results } = scope;
-  const { item, claim }: Partial<KeyedItem> = isKeyed ? Object(scope.item) : { item: scope.item };
-  // A failure forgets the claim, but not what was sent. So such an item has the same keys in every run.
+  const keyed: Partial<KeyedItem> = isKeyed ? Object(scope.item) : { item: scope.item };
+  const { item, claim } = keyed;
+  const earlier = new Map(Object.entries(keyed.done ?? {}));
+  const deadlineMs = row.some(({ block }) => block === 'request')
+    ? deadlineAfter(form.timeLimitMs)
+    : undefined;
+  // An item that fails is tried again by a later run, with the same keys.
   const itemKey = claim === undefined ? cloud.invocation.key : await digestOf(claim);
-  let result = item;
-  for (const form of row) {
+  let [result, hasActed] = [item, false];
+  for (const [at, step] of row.entries()) {
+    const name = step.firstId ?? step.id;
     // Two requests of one item must not share a key.
-    const invocation = { ...cloud.invocation, key: `${itemKey}-${form.firstId ?? form.id}` };
-    const own = await playBlock(form, { ...scope, item, cloud: { ...cloud, invocation } }).catch(
-      (error: unknown) => Promise.reject(withFailedBlock(error, form.id)),
-    );
-    results.set(form.id, own);
-    if (form.block !== 'if') result = own;
-    else if (Object(own).ok !== true) return { isSkipped: true, at: form.id };
+    const invocation = { ...cloud.invocation, key: `${itemKey}-${name}` };
+    const own = {
+      ...scope,
+      item,
+      deadlineMs,
+      endsInTime: hasActed,
+      cloud: { ...cloud, invocation },
+    };
+    try {
+      results.set(step.id, earlier.has(name) ? earlier.get(name) : await playBlock(step, own));
+    } catch (error) {
+      if (!hasActed || cloud.invocation.retry < retries) throw withFailedBlock(error, step.id);
+      // A call that throws leaves nothing behind, and the next run would repeat its requests.
+      const done = { ...keyed.done, ...doneAmong(row.slice(0, at), results) };
+      return { error: returnedError(error, step.id), done };
+    }
+    hasActed ||= claim !== undefined && !earlier.has(name) && isActing(step);
+    if (step.block !== 'if') result = results.get(step.id);
+    else if (Object(results.get(step.id)).ok !== true) return { isSkipped: true, at: step.id };
   }
   return { result };
+}
+
+// A POST that reads all pages is a search.
+const isActing = (step: RowForm): boolean =>
+  step.block === 'request' && step.pages === undefined && isUnsafeMethod(step.method);
+
+// What has taken effect is not done again, and an If keeps its answer. The other blocks read today's data,
+// unless a write has already used what they gave.
+function doneAmong(passed: readonly RowForm[], results: Scope['results']): Done {
+  const lastWrite = passed.findLastIndex(({ block }) =>
+    ['put', 'merge', 'delete', 'resume'].includes(block),
+  );
+  const kept = passed.filter((step, at) =>
+    step.block === 'request' ? isActing(step) : step.block === 'if' || at <= lastWrite,
+  );
+  return Object.fromEntries(
+    kept.map(({ id, firstId }) => [firstId ?? id, results.get(id) ?? null]),
+  );
+}
+
+// The error as the server gives it for a call that has thrown.
+function returnedError(error: unknown, id: string) {
+  const { name, message, code }: { name?: string; message?: string; code?: string | number } =
+    Object(error);
+  return {
+    name: `${name} at ${id}`,
+    message: String(message).slice(0, 500).toWellFormed(),
+    ...(code !== undefined && { code: String(code) }),
+    type: 'function-failed',
+  };
 }
 
 async function digestOf(text: string): Promise<string> {

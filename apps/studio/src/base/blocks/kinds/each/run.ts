@@ -14,6 +14,17 @@ export interface KeyedItem {
   readonly item: unknown;
   /** With *Only new items*, the key that remembers it. */
   readonly claim?: string;
+  /** What an earlier run has done for it before it failed. */
+  readonly done?: Done;
+}
+
+/** The results of the blocks of an item that are not run again, by the blocks' first ids. */
+export type Done = Readonly<Record<string, unknown>>;
+
+// A claim holds true, or {done} for an item that has failed after one of its requests took effect.
+export function doneIn(claim: unknown): Done | undefined {
+  const { done }: { done?: Done } = Object(claim);
+  return done;
 }
 
 /** The result of the first node. A trace may have only its beginning, so the numbers come first. */
@@ -126,11 +137,12 @@ function withDistinctIds(items: readonly KeyedItem[]): KeyedItem[] {
 async function claimNew(onlyNew: OnlyNew, passed: readonly KeyedItem[], { cloud }: Scope) {
   const { prefix, atMost, thenStop } = onlyNew;
   const ids = [...new Set(passed.map(({ id }) => id))];
-  const remembered = new Set<string>();
+  const [remembered, unfinished] = [new Set<string>(), new Set<string>()];
   for (let start = 0; start < ids.length; start += 10_000) {
     const batch = ids.slice(start, start + 10_000);
     const values: unknown[] = Object(await cloud.get(batch.map((id) => prefix + id)));
-    for (const [at, id] of batch.entries()) if (values[at] !== undefined) remembered.add(id);
+    for (const [at, id] of batch.entries())
+      if (values[at] !== undefined) (doneIn(values[at]) ? unfinished : remembered).add(id);
   }
   const hasMore = ids.length - remembered.size > atMost;
   if (hasMore) failUnlessStopping(onlyNew, 'new items');
@@ -138,8 +150,15 @@ async function claimNew(onlyNew: OnlyNew, passed: readonly KeyedItem[], { cloud 
   for (const { id, item } of passed) {
     const claim = prefix + id;
     if (!remembered.has(id) && items.length === atMost) continue;
-    if (!remembered.has(id) && (await cloud.putIfAbsent(claim, true)))
-      items.push({ id, claim, item });
+    let [isMine, done]: [boolean, Done | undefined] = [false, undefined];
+    if (unfinished.delete(id))
+      await cloud.update(claim, (value) => {
+        done = doneIn(value);
+        isMine = value === undefined || done !== undefined;
+        return true;
+      });
+    else if (!remembered.has(id)) isMine = await cloud.putIfAbsent(claim, true);
+    if (isMine) items.push({ id, claim, item, ...(done && { done }) });
     else notNewIds.push(id);
     remembered.add(id);
   }

@@ -1,13 +1,12 @@
 /** The block *Find keys*. */
 import type { FormOf } from '../../../document/forms.ts';
 import type { FoundRow, Scope } from '../../code/scope.ts';
-import { fillNeeded } from '../../code/fill.ts';
-import { inKey } from '../../code/in-key.ts';
+import { fillKey } from '../../code/in-key.ts';
 import { failUnlessStopping } from '../../code/limit.ts';
 
 // The keys that begin with the prefix, in the order of their names, with their values.
 export async function playFind(form: FormOf<'find'>, scope: Scope) {
-  const prefix = await fillNeeded(form.prefix, scope, inKey);
+  const prefix = await fillKey(form.prefix, scope);
   const { atMost } = form.limit;
   const rows: FoundRow[] = [];
   let next = {};

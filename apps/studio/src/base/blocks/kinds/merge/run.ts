@@ -3,13 +3,13 @@ import type { FormOf } from '../../../document/forms.ts';
 import type { FormValue } from '../../../document/form-values.ts';
 import type { Lattice, Scope } from '../../code/scope.ts';
 import { blamed, fillNeeded, valueError } from '../../code/fill.ts';
-import { inKey } from '../../code/in-key.ts';
+import { fillKey } from '../../code/in-key.ts';
 import { numberOf, shortText } from '../../code/read-as.ts';
 
 // The store joins the contributions of all runs, so none is lost. The result is this run's view.
 export async function playMerge(form: FormOf<'merge'>, scope: Scope): Promise<unknown> {
   const { cloud } = scope;
-  const key = await fillNeeded(form.key, scope, inKey);
+  const key = await fillKey(form.key, scope);
   const contribution = await contributionOf(form, scope);
   // With the key in the cache, a key of another kind fails this block, and not the run's commit.
   await cloud.get(key);

@@ -1,6 +1,7 @@
 /** The block *HTTP request*. */
 import { Globe } from 'lucide-react';
 import { EMPTY } from '../../../document/form-values.ts';
+import type { AnswerRules, Pages } from '../../../document/forms.ts';
 import { countText } from '../../../text/format-amount.ts';
 import { looksRandom } from '../../../text/looks-random.ts';
 import { lastWordsOf, typedText, wordsIn } from '../../node-names.ts';
@@ -9,7 +10,8 @@ import { parsed, strong, valuePieces } from '../../preview-pieces.ts';
 import { memberAt, readable, UNKNOWN } from '../../preview.ts';
 import { sayRequest } from '../../wording.ts';
 import { type Block, limitText } from '../block.ts';
-import { proposePages } from './propose-pages.ts';
+import { isWayUnknown, nameOfPath } from './page-ends.ts';
+import { UNKNOWN_PAGES } from './propose-pages.ts';
 import { playRequest } from './run.ts';
 import { checkRequest } from './check.ts';
 
@@ -23,6 +25,34 @@ function addressWordsOf(url: string): string[] {
   const last = path.findLast((segment) => /[A-Za-z]/u.test(segment) && !isIdOrToken(segment));
   return wordsIn(last ?? host.split('.').at(-2)?.replace(/^\d+$/u, '') ?? '');
 }
+
+export const PAGE_WAYS = {
+  link: 'A link',
+  cursor: 'A cursor',
+  'last-item': 'A field of the last item',
+  offset: 'An offset',
+  number: 'A page number',
+} as const;
+
+function settingsOfPages(pages: Pages): Record<string, string> {
+  const { by, items, next = [], parameter, isInBody, mayLackList, ignored = [] } = pages;
+  return {
+    'Next page': isWayUnknown(pages) ? 'Not known yet' : PAGE_WAYS[by],
+    'Items in': `${items.join('.') || 'the body'}${mayLackList ? ', which may be missing' : ''}`,
+    ...(next.length > 0 && { 'Next from': nameOfPath(next) }),
+    ...(parameter !== undefined && {
+      'Send it as': `${parameter}${isInBody ? ', in the body' : ''}`,
+    }),
+    ...(ignored.length > 0 && { 'Not about pages': ignored.join(', ') }),
+    'At most': limitText(pages, 'page'),
+  };
+}
+
+const settingsOfAnswers = ({ acceptsRefusals, failsIf, follows302 }: AnswerRules) => ({
+  ...(acceptsRefusals && { 'A refusal in the body': 'is no failure' }),
+  ...(failsIf && { 'Fails if': `${failsIf.field.join('.')} is ${failsIf.is || 'set'}` }),
+  ...(follows302 && { 'A 302': 'is followed' }),
+});
 
 const LOOK = { icon: Globe, tone: 'web', group: 'Keys and services', firstName: 'send' } as const;
 
@@ -40,9 +70,9 @@ export const requestBlock: Block<'request'> = {
       id: 'read-all-pages',
       isSetting: true,
       title: 'Read all pages',
-      hint: 'A GET that follows a link, a cursor or a page number',
-      searchWords: 'page paging pagination paginate cursor next',
-      blank: { block: 'request', method: 'GET', url: EMPTY, pages: proposePages('', undefined) },
+      hint: 'Follow a link, a cursor, an offset or a page number',
+      searchWords: 'page paging pagination paginate cursor offset next',
+      blank: { block: 'request', method: 'GET', url: EMPTY, pages: UNKNOWN_PAGES },
     },
   ],
   run: playRequest,
@@ -79,17 +109,10 @@ export const requestBlock: Block<'request'> = {
     if (!Array.isArray(items) || typeof pages !== 'number') return 'read its pages';
     return `${countText(items.length, 'item')}${hasMore === true ? ', stopped at' : ' on'} ${countText(pages, 'page')}`;
   },
-  settings({ pages }) {
-    if (pages === undefined) return {};
-    const { by, items, next = [], parameter } = pages;
-    return {
-      'All pages by': by,
-      'Items in': items.join('.') || 'the body',
-      ...(by !== 'number' && { 'Next from': next.join('.') || 'the header Link' }),
-      ...(parameter !== undefined && { 'Send it as': parameter }),
-      'At most': limitText(pages, 'page'),
-    };
-  },
+  settings: (form) => ({
+    ...(form.pages && settingsOfPages(form.pages)),
+    ...settingsOfAnswers(form),
+  }),
   effects: ({ pages }) => ({
     hasFields: true,
     ...(pages && { fields: ['items', 'pages', ...(pages.thenStop ? ['hasMore'] : [])] }),

@@ -2,23 +2,31 @@
 import { FIXED_KEY_EFFECT, fixedKeyOfForm } from '../../../document/fixed-key.ts';
 import { chipsOf, textPartsOf } from '../../../document/form-values.ts';
 import { type FormFinding, type FormOfKind, missingValue } from '../block.ts';
-import { hasParameter } from './propose-pages.ts';
+import { isWayUnknown } from './page-ends.ts';
 
-function pagesErrorsOf({ pages, url }: FormOfKind<'request'>): FormFinding[] {
-  if (pages === undefined || pages.by === 'link') return [];
-  const { by, next = [], parameter = '' } = pages;
-  if (by === 'cursor' && next.length === 0)
-    return [missingValue('pages.next', 'Say which field has the cursor.')];
-  if (parameter === '')
-    return [missingValue('pages.parameter', 'Say under which name the query takes it.')];
-  return by === 'number' && !hasParameter(url, parameter)
-    ? [missingValue('url', `Add the first page to the URL, such as \`?${parameter}=1\`.`)]
-    : [];
+function pagesFindingsOf({ pages }: FormOfKind<'request'>): FormFinding[] {
+  if (pages === undefined) return [];
+  const { by, next = [], parameter = '', isTested } = pages;
+  if ((by === 'cursor' || by === 'last-item') && next.length === 0)
+    return [missingValue('pages.next', 'Say which field leads to the next page.')];
+  if (by !== 'link' && parameter === '')
+    return [missingValue('pages.parameter', 'Say under which name the request carries it.')];
+  if (isTested) return [];
+  const headline = isWayUnknown(pages)
+    ? ([
+        'The way to the next page is not known, and so is untested.',
+        'A run fails once the list may have a second page. Choose the way, or press Send it while the list has two pages.',
+      ] as const)
+    : ([
+        'The way to the next page is untested.',
+        'Press Send it while the list has two pages. A small page size in the request helps.',
+      ] as const);
+  return [{ severity: 'warning', kind: 'untested-pages', row: 'pages.by', headline }];
 }
 
 export function checkRequest(form: FormOfKind<'request'>): FormFinding[] {
   const { method, url, body } = form;
-  const findings = pagesErrorsOf(form);
+  const findings = pagesFindingsOf(form);
   const warn = (kind: string, row: string | undefined, ...headline: [string, string]) =>
     findings.push({ severity: 'warning', kind, row, headline });
   const [first, second] = textPartsOf(url) ?? chipsOf(url);

@@ -1,79 +1,147 @@
 /** Proposes how to read all pages, from the first page of a response. Pure. */
-import { type FormValue, textPartsOf, textValue } from '../../../document/form-values.ts';
-import type { Pages } from '../../../document/forms.ts';
+import type { FormOf, Pages } from '../../../document/forms.ts';
 import { isRecord } from '../../../document/stored-document.ts';
+import { memberAt, numberOf } from '../../code/read-as.ts';
 import { typedText } from '../../node-names.ts';
+import { signOfMore } from './page-ends.ts';
+import {
+  isItemList,
+  isNoPosition,
+  LINK_HEADER,
+  membersOf,
+  type Sign,
+  signsOf,
+} from './page-signs.ts';
 
 export const PAGES_DEFAULT = 20;
 export const PAGES_MAX = 1_000;
-const DEPTH_MAX = 3;
 
-/** The members of a page outside its lists, the outer ones first. */
-export function membersOf(page: unknown) {
-  const members = [{ path: [] as readonly string[], value: page }];
-  for (const { path, value } of members)
-    if (isRecord(value) && path.length < DEPTH_MAX)
-      members.push(
-        ...Object.entries(value).map(([name, inner]) => ({ path: [...path, name], value: inner })),
-      );
-  return members;
+/** Without `next`, the way to the next page is not known. */
+export const UNKNOWN_PAGES: Pages = { by: 'link', items: [], atMost: PAGES_DEFAULT };
+
+export interface FirstPage {
+  readonly body: unknown;
+  /** Empty for an answer that was pasted. */
+  readonly headers: Headers;
 }
 
-const queryOf = (url: FormValue) => new URLSearchParams(/\?([^#]*)/u.exec(typedText(url))?.[1]);
+type Request = Pick<FormOf<'request'>, 'method' | 'url' | 'body'>;
+type Parameter = Pick<Pages, 'parameter' | 'isInBody'>;
 
-export const hasParameter = (url: FormValue, name: string): boolean => queryOf(url).has(name);
+const PARAMETER_NAMES = {
+  cursor: /cursor|after|token|marker|continu/iu,
+  'last-item': /after|since.?id|max.?id/iu,
+  offset: /^\$?(?:offset|skip|start(?:[_-]?(?:at|index|position))?)$/iu,
+  number: /^(?:p|page(?:[_-]?(?:no|num|number))?|page\[number\])$/iu,
+};
 
-/**
- * Services count from 0 or from 1, so the first number appears in the URL, where its author can change it.
- */
-export function withFirstPage(url: FormValue, { by, parameter = '' }: Pages): FormValue {
-  const parts = textPartsOf(url);
-  if (by !== 'number' || parameter === '' || !parts || hasParameter(url, parameter)) return url;
-  return textValue([...parts, `${typedText(url).includes('?') ? '&' : '?'}${parameter}=1`]);
+/** A parameter that the request already has, in its query or in its body. */
+function parameterIn({ url, body }: Request, pattern: RegExp): Parameter | undefined {
+  const query = new URLSearchParams(/\?([^#]*)/u.exec(typedText(url))?.[1]);
+  // A credential's name may look like that of a cursor.
+  const fits = (name = '') =>
+    pattern.test(name) &&
+    !/^(?:\w*(?:access|api|auth)[_-]?)?token$|date|created|updated|modified/iu.test(name);
+  const parameter = [...query.keys()].find(fits);
+  if (parameter !== undefined) return { parameter };
+  const member = membersOf(body).find(({ path }) => fits(path.at(-1)));
+  return member && { parameter: member.path.join('.'), isInBody: true };
+}
+
+/** A POST carries a new parameter in its body, and a GraphQL query among its variables. */
+function newParameter({ method, body }: Request, name: string): Parameter {
+  if (method === 'GET') return { parameter: name };
+  const query = memberAt(body, ['query']);
+  const variables = typeof query === 'string' ? [...query.matchAll(/\$(\w+)/gu)] : [];
+  const variable = variables.find(([, one = '']) => PARAMETER_NAMES.cursor.test(one))?.[1];
+  return { parameter: variable === undefined ? name : `variables.${variable}`, isInBody: true };
 }
 
 /** `nextPageToken` is sent as `pageToken`, and `next_cursor` as `cursor`. */
-function cursorParameterOf(path: readonly string[], url: FormValue): string {
-  const name = (path.at(-1) ?? '').replace(/^next[_-]?(.?)/iu, (_, first: string) =>
-    first.toLowerCase(),
-  );
-  const inUrl = [...queryOf(url).keys()].find((key) =>
-    /cursor|after|token|offset|^page$/iu.test(key),
-  );
-  return inUrl ?? (name || 'cursor');
+const cursorNameOf = (path: readonly string[]): string =>
+  (path.at(-1) ?? '')
+    .replace(/^header:(?:x-)?/u, '')
+    .replace(/^next[_-]?(.?)/iu, (_, first: string) => first.toLowerCase()) || 'cursor';
+
+const isLink = ({ value, path }: Sign): boolean =>
+  /(?:link|ur[il]|href)$/iu.test(path.at(-1) ?? '') ||
+  (isNoPosition(value)
+    ? path.at(-1) === 'next'
+    : /^(?:https?:\/\/|\/[\w.-]+[/?]|\?)/u.test(String(value)));
+
+/** @param chosen the way that its author has chosen */
+export function proposePages(request: Request, page?: FirstPage, chosen?: Pages['by']): Pages {
+  const { body, headers = new Headers() } = page ?? {};
+  const members = membersOf(body);
+  const [list] = members
+    .flatMap(({ path, value }) => (isItemList(value) ? { path, value } : []))
+    .toSorted((a, b) => b.value.length - a.value.length);
+  const { path: items = [], value: found = [] } = list ?? {};
+  const signs = signsOf({ body, headers }, items);
+  // A pointer with a value comes first, and among those, one that is called next.
+  const rankOf = ({ kind, value }: Sign) =>
+    2 * Number(isNoPosition(value)) + Number(kind !== 'next');
+  const pointers = signs
+    .filter(({ kind, value }) => (kind === 'next' || kind === 'cursor') && !isRecord(value))
+    .filter(({ value, path }) => typeof value !== 'boolean' && !/^rel/u.test(path.at(-1) ?? ''))
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
+  const isFilled = pointers.some(({ value }) => !isNoPosition(value));
+  const usable = pointers.filter(({ value }) => !isFilled || !isNoPosition(value));
+  const [link, cursor] = [usable.find(isLink), usable.find((sign) => !isLink(sign))];
+  // A response often repeats the parameter that chooses its page.
+  const counterOf = (way: 'offset' | 'number'): Parameter | undefined => {
+    const echo = members.find(
+      ({ path, value }) =>
+        PARAMETER_NAMES[way].test(path.at(-1) ?? '') && numberOf(value) !== undefined,
+    );
+    return (
+      parameterIn(request, PARAMETER_NAMES[way]) ??
+      (echo && newParameter(request, echo.path.at(-1) ?? ''))
+    );
+  };
+  const progress = { items: found.length, pages: 1, length: found.length };
+  const more = signOfMore(signs, signs, progress, []);
+  const ways: readonly (readonly [Pages['by'], unknown])[] = [
+    ['link', link],
+    ['cursor', cursor],
+    ['offset', counterOf('offset')],
+    ['number', counterOf('number') ?? signs.find(({ kind }) => kind === 'pageTotal')],
+    [
+      'last-item',
+      parameterIn(request, /^(?:starting_)?after(?:_id)?$|^since_id$/u) ??
+        signs.find(({ kind }) => kind === 'hasMore'),
+    ],
+    ['offset', more],
+  ];
+  const by = chosen ?? ways.find(([, evidence]) => evidence !== undefined)?.[0] ?? 'link';
+  const common = { by, items, atMost: PAGES_DEFAULT };
+  if (by === 'link') {
+    const next = link?.path ?? (chosen && [LINK_HEADER]);
+    return next === undefined ? common : { ...common, next };
+  }
+  if (by === 'offset' || by === 'number')
+    return {
+      ...common,
+      ...(counterOf(by) ?? newParameter(request, by === 'number' ? 'page' : by)),
+    };
+  const next = by === 'cursor' ? (cursor?.path ?? []) : ['id'];
+  const name = by === 'cursor' ? cursorNameOf(next) : 'starting_after';
+  return {
+    ...common,
+    next,
+    ...(parameterIn(request, PARAMETER_NAMES[by]) ?? newParameter(request, name)),
+  };
 }
 
-/**
- * @param page `undefined` if no response is known
- * @param chosen the way that its author has chosen
- */
-export function proposePages(url: FormValue, page: unknown, chosen?: Pages['by']): Pages {
-  const members = membersOf(page);
-  const lists = members.flatMap(({ path, value }) =>
-    Array.isArray(value) ? { path, length: value.length } : [],
-  );
-  const items = lists.toSorted((a, b) => b.length - a.length)[0]?.path ?? [];
-  const candidates = members
-    .filter(({ value }) => value === null || typeof value === 'string' || typeof value === 'number')
-    .filter(
-      ({ path }) =>
-        /next|cursor|after|token/iu.test(path.join()) && !/prev|before/iu.test(path.join()),
-    )
-    .toSorted(
-      (a, b) => Number(/next/iu.test(b.path.join())) - Number(/next/iu.test(a.path.join())),
-    );
-  const link = candidates.find(
-    ({ value }) => typeof value === 'string' && /^(?:https?:\/\/|[/?])/u.test(value),
-  );
-  const cursor = candidates.find((candidate) => candidate !== link);
-  const numbered = [...queryOf(url).keys()].find((key) =>
-    /^(?:p|page(?:[_-]?(?:no|num|number))?)$/iu.test(key),
-  );
-  const counts = numbered !== undefined || members.some(({ path }) => path.at(-1) === 'page');
-  const by = chosen ?? (link ? 'link' : cursor ? 'cursor' : counts ? 'number' : 'link');
-  const common = { by, items, atMost: PAGES_DEFAULT };
-  if (by === 'number') return { ...common, parameter: numbered ?? 'page' };
-  if (by === 'link') return link === undefined ? common : { ...common, next: link.path };
-  const next = cursor?.path ?? [];
-  return { ...common, next, parameter: cursorParameterOf(next, url) };
+/** Takes the way from the proposal, and keeps the other settings. */
+export function withProposedWay(pages: Pages, proposed: Pages): Pages {
+  const {
+    by: _by,
+    next: _next,
+    parameter: _name,
+    isInBody: _place,
+    isTested: _tested,
+    ...kept
+  } = pages;
+  return { ...proposed, ...kept, items: kept.items.length > 0 ? kept.items : proposed.items };
 }

@@ -2,10 +2,10 @@
 import type { FormOf } from '../../../document/forms.ts';
 import type { Scope } from '../../code/scope.ts';
 import { fill, fillNeeded } from '../../code/fill.ts';
-import { inKey } from '../../code/in-key.ts';
+import { fillKey } from '../../code/in-key.ts';
 
 // The other run gets the answer when this one commits.
 export async function playResume(form: FormOf<'resume'>, scope: Scope): Promise<void> {
-  const name = await fillNeeded(form.name, scope, inKey);
+  const name = await fillKey(form.name, scope, 200);
   await scope.cloud.resume({ dag: form.dag, name }, form.wait, await fill(form.answer, scope));
 }
