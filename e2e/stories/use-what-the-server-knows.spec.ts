@@ -154,11 +154,7 @@ test('a look-up and its POST create one contact for two callers', async ({ api, 
   ]);
 });
 
-test('a change of zone in Triggers is named there and in the editor', async ({
-  api,
-  page,
-  studio,
-}) => {
+test('a change of zone in Triggers is named in the editor', async ({ api, page, studio }) => {
   const block = await begin(studio, 'Schedule');
   await block.panel.getByLabel('Time zone').fill('Pacific/Auckland');
   await block.add('Put a key');
@@ -171,11 +167,9 @@ test('a change of zone in Triggers is named there and in the editor', async ({
 
   await page.getByRole('link', { name: 'Triggers' }).click();
   await page.getByLabel('Time zone').fill('America/Los_Angeles');
-  await expect(page.getByTestId('day-zone')).toContainText('start day of Pacific/Auckland');
-  await expectFine(studio, 'the zone in Triggers');
   await page.getByRole('button', { name: 'Save trigger' }).click();
   await idle(page);
-  await page.getByRole('link', { name: 'open the DAG' }).click();
+  await studio.openDag('report');
   await expect(page.getByTestId('example-headline')).toContainText('runs in America/Los_Angeles');
   await page.getByRole('button', { name: 'Show it' }).click();
   await expectFine(studio, 'the zone in the editor');

@@ -60,10 +60,13 @@ export {
   getDag,
   getDagTraffic,
   getDagVersion,
+  getPublish,
   listDags,
   listDagVersions,
+  listPublishes,
   putDag,
   renameDag,
+  restorePublish,
 } from './routes/dags.ts';
 export {
   getBundle,
@@ -246,6 +249,8 @@ export type {
   SpaceBody,
   SpaceDetail,
   TriggerBody,
+  PublishDetail,
+  PublishList,
   TriggerDetail,
   VersionList,
   DeletedList,

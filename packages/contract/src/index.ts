@@ -465,7 +465,12 @@ export {
 export {
   deletedList,
   type DeletedList,
+  publishDetail,
+  type PublishDetail,
+  publishList,
+  type PublishList,
   renameBody,
+  restoreBody,
   versionList,
   type VersionList,
 } from './http/versions.ts';

@@ -3,6 +3,14 @@
  */
 export type { Batch } from './batches/batch-writer.ts';
 export { BundleImporter } from './batches/bundle-importer.ts';
+export {
+  differencesOf,
+  findPublish,
+  loadFunctionsOf,
+  type Publish,
+  publishesOf,
+} from './batches/publishes.ts';
+export { noSuchPublish } from './batches/restore-publish.ts';
 export { bundledDag, bundledFunction, bundledTrigger, byName } from './batches/bundled-bodies.ts';
 export { Copies, type Original } from './batches/copies.ts';
 export { blobsOfNewest, findNeededBlobs } from './batches/needed-blobs.ts';

@@ -2,7 +2,9 @@
 import {
   deleteDag,
   getDag,
+  getDagBundle,
   getFunction,
+  getProgram,
   listTriggers,
   putTrigger,
   renameDag,
@@ -46,7 +48,16 @@ import { changeForm, formOf, openForm, runFormStore } from '../base/document/run
 import { startRun } from '../base/run/form/start-run.ts';
 import { memoryStorage } from '../base/storage/testkit/memory-storage.ts';
 import { prepareDraft } from './use-run-form.ts';
-import type { Form } from '../base/document/forms.ts';
+import { type Form, storedFormOf } from '../base/document/forms.ts';
+import { getSketch } from '../author/drawing/use-drawing.ts';
+import { changeForm as changeBlock } from '../author/edits/actions.ts';
+import { BLANK_FORMS } from '../author/edits/testkit/blank-forms.ts';
+import { Drawer } from '../author/edits/testkit/drawer.ts';
+import { sourceOfCode } from '../author/library/block-sources.ts';
+import { OLDER_SOURCES } from '../author/library/testkit/recorded-blocks.ts';
+import { blockOfSource } from '../base/document/block-versions.ts';
+import { toDagBody } from '../base/document/document.ts';
+import { ranShownCode } from './workspace/ran-shown-code.ts';
 
 const PAIR_SOURCE = 'export default (x = 0, y = 0) => [x, y]';
 const RENAMED_SOURCE = 'export default (left = 0, right = 0) => [left, right]';
@@ -373,11 +384,92 @@ test('a trigger of the draft survives a reload, and changes the server only when
 
   performGesture('Delete', { type: 'set-trigger', name: dag, etag: first?.etag });
   const { etag } = await unwrap(putTrigger(api.client, dag, { ...body, dag, enabled: false }));
-  await answering(() => publishOpen(backend), 'confirm');
+  await answering(() => publishOpen(backend));
   expect(documentStore.getState().saveProblem?.detail).toContain('has changed on the server');
   performGesture('Delete', { type: 'set-trigger', name: dag, etag });
   await answering(() => publishOpen(backend), 'confirm');
   expect([hasEditorDraft(backend), await triggers()]).toEqual([false, []]);
+});
+
+test('a draft’s trigger gets a free name if another DAG has taken its own', async () => {
+  const body = { schedule: { cron: '0 7 * * *' } };
+  performGesture('Add', { type: 'set-trigger', name: `${dag}-2`, body });
+  await api.putDag(`${dag}_other`, graphOf());
+  await unwrap(putTrigger(api.client, `${dag}-2`, { ...body, dag: `${dag}_other` }));
+  await answering(() => publishOpen(backend), 'confirm');
+  const triggers = (await unwrap(listTriggers(api.client))).filter(({ name }) =>
+    name.startsWith(dag),
+  );
+  expect(triggers.map(({ name, dag: target }) => [name, target])).toEqual([
+    [dag, dag],
+    [`${dag}-2`, `${dag}_other`],
+  ]);
+});
+
+test('a run counts as that of the editor only while its code is shown', async () => {
+  await typeSource(one, 'export default () => 100');
+  const begun = await pressRun();
+  assert(begun.status === 'started');
+  await api.awaitInvocation(begun.invocation);
+  const program = await unwrap(getProgram(api.client, begun.invocation));
+  const verdicts: boolean[] = [];
+  for (const step of [
+    () => renameNode('a', 'first'),
+    () => answering(() => publishOpen(backend), 'confirm'),
+    () => typeSource(pair, RENAMED_SOURCE),
+    () => typeSource(pair, PAIR_SOURCE),
+    () => api.putFunction(one, 'export default () => 1').then(() => loadFunctions(backend)),
+  ]) {
+    await step();
+    verdicts.push(await ranShownCode(backend, program));
+  }
+  expect(verdicts).toEqual([true, true, false, true, false]);
+});
+
+/** Publishes a box that sends each new item, with this code for its three nodes. */
+async function openSync(sourceOf: (block: string) => string | undefined): Promise<string> {
+  const [drawer, prefix] = [new Drawer({ nodes: [] }), `seen:${dag}:`];
+  const onlyNew = { onlyNew: { prefix, atMost: 100 }, by: { $text: [{ $item: 'id' }] } };
+  drawer.add('all', { ...BLANK_FORMS.each, list: [], ...onlyNew });
+  drawer.add(
+    'send',
+    { block: 'request', method: 'POST', url: 'https://a.example/' },
+    { kind: 'box', box: 'all' },
+  );
+  const body = toDagBody(drawer.sketch.document);
+  for (const node of body.nodes)
+    await api.putFunction(`${node.function}${testCount}00`, sourceOf(storedFormOf(node).block));
+  const nodes = body.nodes.map((node) => ({ ...node, function: `${node.function}${testCount}00` }));
+  await api.putDag(dag, { ...body, nodes });
+  await loadPage();
+  return prefix;
+}
+
+test('a publish says how many sent items it would forget', async () => {
+  const prefix = await openSync((block) => sourceOfCode(`form-${block}`));
+  for (const id of [1, 2, 3]) await api.putKey(prefix + id, true);
+  const forgottenWith = async (change: object) => {
+    await changeBlock(backend, 'all', { ...getSketch(backend).card('all').form, ...change });
+    const [{ forgotten }] = await answering(() => publishOpen(backend), 'cancel');
+    undoGesture();
+    return forgotten;
+  };
+  expect(await forgottenWith({ onlyNew: { prefix, atMost: 5 } })).toEqual([]);
+  for (const change of [{ onlyNew: undefined }, { by: { $text: [{ $item: 'sku' }] } }])
+    expect(await forgottenWith(change)).toEqual([{ box: 'all', count: 3 }]);
+});
+
+test('any publish gives a box that could miss items the current code', async () => {
+  await openSync((block) => OLDER_SOURCES.get(`form-${block}`));
+  performGesture('Change', { type: 'configure', timeoutMs: 50_000 });
+  const [{ open }] = await answering(() => publishOpen(backend), 'confirm');
+  expect(open.lines).toContainEqual(expect.stringContaining('The older code of all is replaced'));
+  const { functions } = await unwrap(getDagBundle(api.client, dag));
+  expect(functions.map(({ source }) => blockOfSource(source)?.isCurrent)).toEqual([
+    true,
+    true,
+    true,
+  ]);
 });
 
 test('a new DAG starts at Causal without the runs of the last, and publishing names it and its changes', async () => {

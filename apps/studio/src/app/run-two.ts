@@ -7,15 +7,16 @@ import {
   invokeDagConcurrently,
   listCachedKeys,
 } from '@stormglass/client';
-import type { DagInvocationBody, InvocationStatus } from '@stormglass/contract';
+import type { DagInvocationBody, InvocationStatus, InvocationTrace } from '@stormglass/contract';
 import type { DagName, InvocationId, Key, WorkerId } from '@stormglass/core';
 import type { Backend } from '../base/backend/backend.ts';
 import { findMarkedRun } from '../base/backend/search-runs.ts';
 import { mergedKeyOf, type MergedRuns, mergedRunsOf } from '../base/dag-picture/merged-runs.ts';
-import { hasRestarted, twoRunsNoteOf } from './two-runs-text.ts';
+import { twoRunsStore } from './two-runs-store.ts';
+import { firstOfTwo, hasRestarted, twoRunsNoteOf } from './two-runs-text.ts';
 
 export interface TwoRuns {
-  /** The run to show: the one that has lost an update, failed or started again, or else the later one. */
+  /** The run to show: the one that has lost an update, failed, put a new key or started again, or else the later one. */
   readonly invocation: InvocationId;
   /** Set if an update of this key was lost, or the two have write skew on it. */
   readonly key?: Key;
@@ -37,10 +38,8 @@ async function markedRun(
 
 async function loadMergedRuns(
   backend: Backend,
-  invocations: readonly InvocationId[],
+  traces: readonly InvocationTrace[],
 ): Promise<MergedRuns | undefined> {
-  const responses = await Promise.all(invocations.map((id) => getTrace(backend, id)));
-  const traces = responses.flatMap((response) => (response.ok ? response.value : []));
   const key = mergedKeyOf(traces);
   if (key === undefined) return undefined;
   const workers = new Set(
@@ -77,6 +76,7 @@ export async function runTwo(
       ok: true,
       value: { invocation: last, note: `Only one run started. ${refused.detail}` },
     };
+  twoRunsStore.setState(invocations, true);
   const runs = await Promise.all(invocations.map((id) => markedRun(backend, id)));
   const [anomaly] = runs.flatMap((run) => {
     const [mark] = [...(run?.marks?.['lost-update'] ?? []), ...(run?.marks?.['write-skew'] ?? [])];
@@ -86,7 +86,11 @@ export async function runTwo(
   const invocation = shown?.invocation ?? last;
   if (anomaly !== undefined) return { ok: true, value: anomaly };
   const hasSucceeded = runs.every((run) => run?.status === 'succeeded');
-  const merged = hasSucceeded ? await loadMergedRuns(backend, invocations) : undefined;
+  const responses = await Promise.all(invocations.map((id) => getTrace(backend, id)));
+  const traces = responses.flatMap((response) => (response.ok ? response.value : []));
+  const first = runs.some((run) => run?.status === 'failed') ? undefined : firstOfTwo(traces);
+  if (first !== undefined) return { ok: true, value: first };
+  const merged = hasSucceeded ? await loadMergedRuns(backend, traces) : undefined;
   return {
     ok: true,
     value: merged ? { invocation, merged } : { invocation, note: twoRunsNoteOf(runs) },

@@ -1,5 +1,6 @@
 /** The sentences that say how the two overlapping runs of the command `run-two` ended. Pure. */
-import type { InvocationStatus } from '@stormglass/contract';
+import { blockCallTest, type InvocationStatus, type InvocationTrace } from '@stormglass/contract';
+import { FORM_FUNCTIONS } from '../base/document/forms.ts';
 import type { MergedRuns } from '../base/dag-picture/merged-runs.ts';
 
 export const hasRestarted = (run: InvocationStatus | undefined): boolean =>
@@ -18,6 +19,30 @@ export function twoRunsNoteOf(runs: readonly (InvocationStatus | undefined)[]): 
   return runs.some(hasRestarted)
     ? 'No update was lost: one of the two runs started again. The canvas shows that run.'
     : 'Both runs are done, and no update was lost this time.';
+}
+
+/** By node, the result that each *Put* has given in the run's last attempt. */
+function putResultsOf({ events }: Pick<InvocationTrace, 'events'>) {
+  const isPut = blockCallTest(events, [FORM_FUNCTIONS.put]);
+  return new Map(
+    events.flatMap((event) =>
+      event.kind === 'function.finished' && isPut(event.node)
+        ? [[event.node, event.result] as const]
+        : [],
+    ),
+  );
+}
+
+/** The run that has taken New at a *Put* with *Only if new*, where the other has taken Exists. */
+export function firstOfTwo(traces: readonly Pick<InvocationTrace, 'invocation' | 'events'>[]) {
+  const results = traces.map(putResultsOf);
+  for (const [at, { invocation }] of traces.entries())
+    for (const [node, result] of results[at] ?? [])
+      if (result === '{"isNew":true}' && results[1 - at]?.get(node) === '{"isNew":false}') {
+        const note = `At ${node}, one run took New and the other took Exists. The canvas shows the one that took New.`;
+        return { invocation, note };
+      }
+  return undefined;
 }
 
 export function mergeExplanationOf({ lattice, runs, isConcurrent }: MergedRuns): string {

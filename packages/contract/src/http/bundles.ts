@@ -74,6 +74,8 @@ export const bundleBody = bundle.extend({
    * Moves the waiting runs of its DAGs to the new versions, before any resume reaches them. Needs `deploy`.
    */
   move: z.strictObject({ renamed: moveBody.shape.renamed }).optional(),
+  /** The triggers that are deleted together with the import. */
+  deleteTriggers: z.array(name).max(DEFINITIONS_MAX).optional(),
   /** A name such as `functions/charge` → the `etag` that it must still have, or `null` if it must be free. */
   ifMatch: z.record(z.string(), z.string().nullable()).optional(),
 });
@@ -118,7 +120,7 @@ export const bundleImported = z.object({
       }),
     )
     .optional(),
-  /** The names that `prune` or a rollback has deleted. */
+  /** The names that `prune`, `deleteTriggers`, a rollback or a restore has deleted. */
   deleted: names.optional(),
   /** The functions that are called in another form from now on. */
   formChanges: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })).optional(),

@@ -2,6 +2,9 @@
  * Bodies that DAGs and functions have in common: their versions, and renaming.
  */
 import * as z from 'zod';
+import { dagDetail } from './dags.ts';
+import { functionDetail } from './functions.ts';
+import { triggerDetail } from './triggers.ts';
 
 export const renameBody = z.strictObject({ name: z.string() });
 
@@ -25,6 +28,34 @@ export const versionList = z.object({
   cursor: z.string().optional(),
 });
 export type VersionList = z.infer<typeof versionList>;
+
+/** Each change of a DAG's drawing, of its functions or of its triggers. What was saved together is one entry. */
+export const publishList = versionList.extend({
+  /** Newest first. `runs` counts all runs of the DAG's version. */
+  versions: z.array(
+    versionList.shape.versions.element.extend({
+      /** `3` for the publish that saved version 3 of the DAG, and `3.1` for the next one that kept it. */
+      id: z.string(),
+      /** The names of those that differ from the publish before. */
+      functions: z.array(z.string()),
+      triggers: z.array(z.string()),
+    }),
+  ),
+});
+export type PublishList = z.infer<typeof publishList>;
+
+/** A DAG with its functions and triggers, as a publish has left them. */
+export const publishDetail = z.object({
+  dag: dagDetail,
+  functions: z.array(functionDetail),
+  triggers: z.array(triggerDetail.omit({ etag: true })),
+});
+export type PublishDetail = z.infer<typeof publishDetail>;
+
+export const restoreBody = z.strictObject({
+  /** The id that the newest publish must have. Otherwise the answer is 412. */
+  newest: z.string().optional(),
+});
 
 export const deletedList = z.object({
   deleted: z.array(

@@ -87,6 +87,9 @@ export interface HistoryChange {
   readonly removed: readonly string[];
 }
 
+/** For a batch that deletes, and adds nothing to the history of deploys. */
+export const NO_HISTORY_CHANGE: HistoryChange = { saved: [], removed: [] };
+
 export interface BatchDependencies {
   readonly cluster: ControlCluster;
   readonly catalog: Catalog;

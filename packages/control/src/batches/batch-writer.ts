@@ -60,7 +60,7 @@ export interface Batch {
   readonly triggerIds?: ReadonlyMap<string, string> | undefined;
   /** The names to delete, each DAG before its sub-DAGs. Requires `history`. */
   readonly removed?: Names | undefined;
-  /** Present for a deploy or a rollback, which is complete only when this is saved. */
+  /** Present for a batch that may delete, such as a deploy. It is complete only when this is saved. */
   readonly history?: HistoryChange | undefined;
 }
 
@@ -291,7 +291,7 @@ export class BatchWriter {
       actor,
       nonce,
     });
-    const options = { removed: batch.removed?.triggers, ids: batch.triggerIds };
+    const options = { removed: batch.removed?.triggers, ids: batch.triggerIds, nonce, actor };
     const last =
       saved.ok && batch.triggers.length + (options.removed?.length ?? 0) > 0
         ? await catalog.inTurn(() => triggers.putAll(batch.triggers, options))

@@ -31,7 +31,7 @@ import type {
 } from '../catalog/function-ports.ts';
 import type { DeployMoves, ExpectedMoves } from '../directory/deploy-moves.ts';
 import type { SuspendedStore } from '../runs/suspended-store.ts';
-import { type BatchDependencies, digestOf } from './batch-intent.ts';
+import { type BatchDependencies, digestOf, NO_HISTORY_CHANGE } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change, WriteOptions } from './batch-writer.ts';
 import { buildIndexes, planIndexes, planIndexesBack, withIndexes } from './bundled-indexes.ts';
 import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
@@ -51,6 +51,7 @@ import { warningsOfIndex } from './index-warnings.ts';
 import { checkIneffectiveSettings } from './ineffective-refusal.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { planMoves } from './planned-moves.ts';
+import { planRestore } from './restore-publish.ts';
 import { secretsNamedBy } from './secret-names.ts';
 import { countWaitingRuns, lookupAfter } from './waiting-runs.ts';
 
@@ -220,6 +221,20 @@ export class BundleImporter {
     );
   }
 
+  /**
+   * Brings back a DAG, its functions and its triggers as one of its publishes has left them.
+   * @param newest the id that the newest publish must have
+   */
+  async restore(
+    dag: string,
+    id: string,
+    newest: string | undefined,
+    options: Pick<ImportOptions, 'isDryRun' | 'actor'>,
+  ): Promise<Result<BundleImported>> {
+    const plan = () => planRestore(this.#deps, dag, id, newest);
+    return this.#warmed(await this.#deps.batches.write(plan, options), options);
+  }
+
   /** Resolves when the Python functions that have changed are warm. JavaScript starts in milliseconds. */
   async #warmed(
     taken: Result<BundleImported>,
@@ -258,14 +273,17 @@ export class BundleImporter {
    */
   #conflictOf({ ifMatch = {} }: Body): Failure | undefined {
     for (const [path, etag] of Object.entries(ifMatch)) {
-      const [, kind, name] = /^(function|dag)s\/(.+)$/u.exec(path) ?? [];
+      const [, kind, name] = /^(function|dag|trigger)s\/(.+)$/u.exec(path) ?? [];
       if (name === undefined)
-        return invalid(`ifMatch takes functions/NAME and dags/NAME, not ${shown(path)}`, {});
-      const conflict = this.#deps.catalog.conflictOf(
-        kind === 'dag' ? 'dag' : 'function',
-        name,
-        etag === null ? IF_ABSENT : { ifMatch: [etag] },
-      );
+        return invalid(
+          `ifMatch takes functions/NAME, dags/NAME and triggers/NAME, not ${shown(path)}`,
+          {},
+        );
+      const precondition = etag === null ? IF_ABSENT : { ifMatch: [etag] };
+      const conflict =
+        kind === 'trigger'
+          ? this.#deps.triggers.conflictOf(name, precondition)
+          : this.#deps.catalog.conflictOf(kind === 'dag' ? 'dag' : 'function', name, precondition);
       if (conflict === undefined) continue;
       const what = etag === null ? 'exists already' : 'has changed since you read it';
       return { ...conflict, detail: `${shown(path)} ${what}, so nothing was imported.` };
@@ -285,6 +303,11 @@ export class BundleImporter {
       return invalid('`exclusive` needs `project`', {});
     if (body.deploy === true && body.onConflict !== 'replace')
       return invalid('`deploy` needs `"onConflict": "replace"`', {});
+    if (body.deleteTriggers !== undefined && body.deploy === true)
+      return invalid('A deploy deletes with `prune`, and takes no `deleteTriggers`', {});
+    const both = triggers.find(({ name }) => body.deleteTriggers?.includes(name));
+    if (both !== undefined)
+      return invalid(`The bundle both has and deletes triggers/${both.name}`, {});
     const dags = dagsOf(body);
     const lengths = { functions: functions.length, dags: dags.length, keys: data.length };
     for (const limit of ['functions', 'dags', 'keys'] as const)
@@ -337,7 +360,11 @@ export class BundleImporter {
       isExclusive: body.exclusive,
       takesOver: body.takeOver,
     };
-    const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : undefined;
+    const gone = [...new Set(body.deleteTriggers)].filter(
+      (name) => this.#deps.triggers.get(name) !== undefined,
+    );
+    const named = gone.length === 0 ? undefined : { functions: [], dags: [], triggers: gone };
+    const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : named;
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
     // Check after planning, so that no save can slip in between, and before reporting the plan's errors,
     // which a conflict may have caused.
@@ -357,7 +384,7 @@ export class BundleImporter {
     }
     const written = changes.length;
     const replaced = changes.filter(({ before }) => before !== undefined).length;
-    const named = new Set([...secrets, ...secretsNamedBy(functions)]);
+    const needed = new Set([...secrets, ...secretsNamedBy(functions)]);
     const answer = {
       ...planned.value.answer,
       ...formNotesOf(planned.value.functions),
@@ -368,9 +395,9 @@ export class BundleImporter {
         ),
         ...(planned.value.answer.warnings ?? []),
       ]),
-      missingSecrets: unlessEmpty([...named].filter((name) => !this.#deps.hasSecret(name))),
+      missingSecrets: unlessEmpty([...needed].filter((name) => !this.#deps.hasSecret(name))),
     };
-    const batch = { ...planned.value, keys: changes, answer };
+    const batch = { ...planned.value, keys: changes, answer, history: named && NO_HISTORY_CHANGE };
     return body.deploy === true ? this.#asDeploy(body, drafts, batch, deployer) : succeed(batch);
   }
 

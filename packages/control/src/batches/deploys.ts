@@ -300,7 +300,7 @@ async function versionsOf<T extends Definition>(
 }
 
 /** Gives a restored definition its former id, because its versions and API keys refer to that id. */
-async function continuing<Draft extends { readonly name: string }, T extends Definition>(
+export async function continuing<Draft extends { readonly name: string }, T extends Definition>(
   changes: readonly Change<Draft, T>[],
   definitions: Definitions<T>,
   noted: Deploy['functions'],

@@ -108,27 +108,31 @@ const digestOf = (definition: Definition): string =>
   base64Of(sha256Of(JSON.stringify(contentOf(definition))));
 
 /** Consecutive versions with the same content. */
-export interface EqualVersions {
+export interface EqualVersions<T extends Definition> {
   readonly savedAtMs: number | undefined;
   readonly actor: string | undefined;
   /** Newest first. */
   readonly versions: [number, ...number[]];
+  /** The version that made the change. */
+  oldest: T;
 }
 
 /** @param versions newest first; `savedAtMs` and `actor` of a group are those of its newest */
-export async function* foldEqual(
+export async function* foldEqual<T extends Definition>(
   turns: ControlPorts['turns'],
-  versions: AsyncIterable<Definition>,
-): AsyncGenerator<EqualVersions> {
-  let group: (EqualVersions & { readonly digest: string }) | undefined;
+  versions: AsyncIterable<T>,
+): AsyncGenerator<EqualVersions<T>> {
+  let group: (EqualVersions<T> & { readonly digest: string }) | undefined;
   for await (const definition of versions) {
     if (turns.isSliceOver()) await turns.nextTurn();
     const digest = digestOf(definition);
-    if (group?.digest === digest) group.versions.push(definition.version);
-    else {
+    if (group?.digest === digest) {
+      group.versions.push(definition.version);
+      group.oldest = definition;
+    } else {
       if (group !== undefined) yield group;
       const { savedAtMs, actor, version } = definition;
-      group = { digest, savedAtMs, actor, versions: [version] };
+      group = { digest, savedAtMs, actor, versions: [version], oldest: definition };
     }
   }
   if (group !== undefined) yield group;

@@ -43,6 +43,7 @@ import type { Schedulers } from './assigner.ts';
 import {
   forClient,
   recordOf,
+  type RequestContext,
   segmentRequestOf,
   valuesOf,
   withFreshSession,
@@ -104,6 +105,7 @@ export interface AcceptedRunsDependencies {
   readonly bindHandler: BindHandler;
   readonly history: RunRecorder;
   readonly masking: RunMasking;
+  readonly allTriggers?: RequestContext['allTriggers'];
   /** Opened for the links of runs that wait. */
   readonly endpoints?: Pick<Endpoints, 'reopen'> | undefined;
   /** Milliseconds since 1970. */

@@ -29,11 +29,14 @@ import type { RunCatalog } from './kept-programs.ts';
 import { type Run, segmentIdOfRun, segmentOf, sharesDeliveryKey } from './run.ts';
 import { changeName, shownName } from './run-names.ts';
 import { mapGiven, openWaitsOf } from './waiting-record.ts';
+import type { Trigger } from '../tables/trigger-record.ts';
+import { withScheduleZone } from './start-days.ts';
 import { nominalStartOf } from '../protocol/run-record.ts';
 
-interface RequestContext {
+export interface RequestContext {
   readonly cluster: ControlCluster;
   readonly masking: RunMasking;
+  readonly allTriggers?: (() => readonly Trigger[]) | undefined;
 }
 
 /** A request whose target exists and whose arguments fit the target. */
@@ -241,7 +244,7 @@ export function segmentRequestOf(
 }
 
 export function requestOf(
-  { cluster, masking }: RequestContext,
+  { cluster, masking, allTriggers }: RequestContext,
   invocation: InvocationId,
   request: BoundRequest,
   identity: RequestIdentity | undefined,
@@ -255,6 +258,14 @@ export function requestOf(
   const sessionToken = isLost ? undefined : signed;
   return {
     ...runOptionsOf(request),
+    ...(request.target.kind === 'dag' && {
+      arguments: withScheduleZone(
+        request.arguments,
+        request.target.dag,
+        allTriggers?.() ?? [],
+        request.trigger,
+      ),
+    }),
     invocation,
     identity,
     nominalStartMs,

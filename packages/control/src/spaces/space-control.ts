@@ -140,6 +140,7 @@ function makeRunServices(
   deps: SpaceControlDependencies,
   catalog: Catalog,
   holds: Holds,
+  allTriggers: Triggers['all'],
   signals: Readonly<Record<'term' | 'machine', AbortSignal>>,
 ) {
   const { cluster, history, masking, settings } = deps;
@@ -174,6 +175,7 @@ function makeRunServices(
     ...{ budgets: deps.budgets, capacity: deps.capacity },
     bindHandler: (target, values) =>
       bindPorts(catalog, target, ({ name, eventOf }) => values.get(eventOf ? 'event' : name)),
+    allTriggers,
     facts: responses,
     inherited,
     onAnswered: (run, answer, isAccepted) => {
@@ -216,10 +218,16 @@ export function makeSpaceControl(deps: SpaceControlDependencies): SpaceControl {
   const living = new AbortController();
   const catalog = new Catalog(cluster);
   const holds = new Holds(cluster, catalog);
-  const { responses, invocations, runs, placed } = makeRunServices(deps, catalog, holds, {
-    term: queueing.signal,
-    machine: living.signal,
-  });
+  const { responses, invocations, runs, placed } = makeRunServices(
+    deps,
+    catalog,
+    holds,
+    () => triggers.all(),
+    {
+      term: queueing.signal,
+      machine: living.signal,
+    },
+  );
   const { history } = deps;
   const { onBug } = cluster.ports;
   const isFailureTrigger = (name: string): boolean => triggers.get(name)?.failure !== undefined;

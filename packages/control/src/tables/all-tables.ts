@@ -26,6 +26,7 @@ import {
   forgetIntent,
   projectsRecord,
   renameIntent,
+  triggerChanges,
 } from './change-records.ts';
 import {
   invitationRecord,
@@ -130,6 +131,7 @@ export const RECORDS = {
   retryRequests: { prefix: 'retry-request/', schema: retryRequestRecord },
   deployMoves: { prefix: 'deploy-move/', schema: deployMove },
   deploys: { prefix: 'deploy/', schema: deployRecord },
+  triggerChanges: { prefix: 'trigger-changes/', schema: triggerChanges },
   spaces: { prefix: 'space/', schema: spaceRecord },
   eras: { prefix: 'era/', schema: eraRecord },
   // Each of these five is one record, whose key is the prefix.

@@ -84,6 +84,20 @@ const indexes = z
   .array(z.object({ name: z.string(), prefix: z.string(), fields: z.array(z.string()).readonly() }))
   .readonly();
 
+/** The changes of one DAG's triggers, oldest first. Each has what it replaced, as the archive of versions does. */
+export const triggerChanges = z.array(
+  z.object({
+    name: z.string(),
+    /** Absent if the DAG had no trigger of that name. */
+    before: triggerRecord.optional(),
+    savedAtMs: z.number(),
+    /** That of the batch, which its functions and DAGs have too. */
+    nonce: z.string().optional(),
+    actor: z.string().optional(),
+  }),
+);
+export type TriggerChange = z.infer<typeof triggerChanges>[number];
+
 export const deployRecord = z.object({
   /** The indexes that the project last declared, even in a deploy that changed nothing else. */
   indexes: indexes.optional(),

@@ -32,6 +32,7 @@ import { KeyWatches } from './key-watches.ts';
 import { parsePath, shapeOf } from './path-pattern.ts';
 import { fillPorts, type OpenPorts, type PortValues } from './open-ports.ts';
 import { checkStream } from './streamed-dags.ts';
+import { archiveTriggers } from './trigger-archive.ts';
 import { type FixedArguments, fixedArgumentsOf, portsOfTrigger } from './trigger-ports.ts';
 import { reviewOfTrigger } from './trigger-warnings.ts';
 import { checkNewFields } from '../service/upgrade.ts';
@@ -58,6 +59,9 @@ interface PutOptions {
   readonly removed?: readonly string[] | undefined;
   /** By name, the ids of deleted triggers that are being restored. API keys refer to a trigger by its id. */
   readonly ids?: ReadonlyMap<string, string> | undefined;
+  /** Those of the batch that saves them. */
+  readonly nonce?: string | undefined;
+  readonly actor?: string | undefined;
 }
 
 /** The body of a PUT that would make the trigger as it is. */
@@ -269,7 +273,7 @@ export class Triggers {
     const { name } = body;
     return this.#deps.catalog.inTurn(async () => {
       const created = this.get(name) === undefined;
-      const conflict = this.#conflictOf(name, precondition);
+      const conflict = this.conflictOf(name, precondition);
       const saved = conflict === undefined ? await this.putAll([body]) : fail(conflict);
       return saved.ok
         ? succeed({ trigger: must(this.get(name), 'it was saved in this turn'), created })
@@ -280,7 +284,7 @@ export class Triggers {
   /** Checks the triggers, and saves all or none. The caller must hold the catalog's lock. */
   putAll(
     bodies: readonly NamedBody[],
-    { removed = [], ids }: PutOptions = {},
+    { removed = [], ids, ...stamp }: PutOptions = {},
   ): Promise<Result<undefined>> {
     return this.#table.change(async () => {
       const failure = await this.check(bodies, undefined, removed);
@@ -289,10 +293,11 @@ export class Triggers {
         const opened = await this.#deps.endpoints.open();
         if (!opened.ok) return opened;
       }
-      return this.#watched([
+      const changes = [
         ...bodies.map((body) => [body.name, this.#recordOf(body, ids?.get(body.name))] as const),
         ...removed.map((name) => [name, undefined] as const),
-      ]);
+      ];
+      return this.#watched(await this.#archived(changes, stamp));
     });
   }
 
@@ -305,14 +310,26 @@ export class Triggers {
 
   remove(name: string, precondition?: Precondition): Promise<Result<undefined>> {
     return this.#deps.catalog.inTurn(() =>
-      this.#table.change(() => {
+      this.#table.change(async () => {
         const failure =
           this.get(name) === undefined
             ? triggerNotFound(name)
-            : this.#conflictOf(name, precondition);
-        return failure === undefined ? succeed([[name, undefined] as const]) : fail(failure);
+            : this.conflictOf(name, precondition);
+        return failure === undefined
+          ? succeed(await this.#archived([[name, undefined]]))
+          : fail(failure);
       }),
     );
+  }
+
+  /** Returns the changes once the archive has what they replace. */
+  async #archived(
+    changes: Changes,
+    stamp: Pick<PutOptions, 'nonce' | 'actor'> = {},
+  ): Promise<Changes> {
+    const replaced = changes.map(([name, after]) => ({ name, before: this.get(name), after }));
+    await archiveTriggers(this.#deps.cluster, replaced, stamp);
+    return changes;
   }
 
   /** Returns the changes once storage is watching the keys of their triggers. */
@@ -396,7 +413,8 @@ export class Triggers {
     return undefined;
   }
 
-  #conflictOf(name: string, precondition: Precondition = {}): Failure | undefined {
+  /** Checks a precondition against the trigger that has this name now; `undefined` if it holds. */
+  conflictOf(name: string, precondition: Precondition = {}): Failure | undefined {
     const current = this.get(name);
     const etag = current && this.#etagOf(current);
     const conflict = versionConflict(precondition, etag, `The trigger ${name}`);

@@ -27,6 +27,7 @@ import { preconditionHeaders, tagged } from '../../http/preconditions.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
 import { definitionRoutes, refuseWrite, targetOfPut, type Resource } from './definitions.ts';
+import { publishRoutes } from './publishes.ts';
 import { versionRoutes } from './versions.ts';
 import { actorOf } from '../../access/sign-ins.ts';
 
@@ -167,5 +168,6 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     ...definitionRoutes(context, resource),
     ...versionRoutes(context, resource),
+    ...publishRoutes(context, resource),
   ];
 }

@@ -23,18 +23,18 @@ import { problemFor } from '../../http/problem-document.ts';
 import type { Resource } from './definitions.ts';
 import type { ServerContext } from './server-context.ts';
 
-const deletedQuery = z.object({
+export const deletedQuery = z.object({
   deleted: z
     .string()
     .optional()
     .describe('An `id` from `/api/v1/deleted`, for a definition whose name has since been reused.'),
 });
 
-const isoTime = (ms: number | undefined): string | undefined =>
+export const isoTime = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : new Date(ms).toISOString();
 
 /** A name that nothing has stands for the deleted definition that had it last. */
-async function withNewest<T extends Definition>(
+export async function withNewest<T extends Definition>(
   definitions: Definitions<T>,
   name: string,
   deletedId: string | undefined,

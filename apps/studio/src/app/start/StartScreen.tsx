@@ -36,6 +36,7 @@ import { type Definitions, useDefinitions } from '../../inspect/health/use-defin
 import { type Health, useHealth } from '../../base/backend/use-health.ts';
 import { DagList } from './DagList.tsx';
 import { Examples } from './Examples.tsx';
+import { LossyDags } from './LossyDags.tsx';
 import { NewFunctionButton } from '../function/NewFunctionButton.tsx';
 import { useLastRuns } from './use-last-runs.ts';
 import { Welcome } from './Welcome.tsx';
@@ -189,6 +190,7 @@ export function StartScreen({ onIdle }: { readonly onIdle: () => void }) {
                 {actions}
               </div>
               <HealthNotice health={health} />
+              <LossyDags dags={dags} />
               {dagList}
               <TriggersAndFunctions definitions={definitions} health={health} />
               {mayChange && <Examples title="Examples" examples={examples} />}

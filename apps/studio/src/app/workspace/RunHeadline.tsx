@@ -8,7 +8,6 @@ import { useStore } from 'zustand';
 import { listedRunAddress, type ListedRun } from '../../base/address/addresses.ts';
 import { changeQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
-import { versionsBehind } from '../../base/backend/past-run.ts';
 import { leadingConflictOf, useRunConflicts } from '../../base/backend/run-conflicts.ts';
 import {
   isOpen,
@@ -33,16 +32,16 @@ import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { flowSummaryOf } from '../../base/text/flow-texts.ts';
 import { countText, durationText } from '../../base/text/format-amount.ts';
 import { levelWords } from '../../base/text/levels.ts';
-import { behindText, shortId } from '../../base/text/run-texts.ts';
+import { shortId } from '../../base/text/run-texts.ts';
 import { updateOf } from '../../base/text/update-text.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { commands, offeredCommands } from '../../base/ui/commands.ts';
 import { Suspense } from '../../base/ui/Suspense.tsx';
-import { useOutdatedRun } from './use-outdated-run.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
 import { useBlockSources } from '../../base/blocks/use-block-functions.ts';
 import { openPanel } from '../../base/document/panel-store.ts';
 import { useMergedRuns } from '../../base/dag-picture/merged-runs-store.ts';
+import { twoRunsStore } from '../two-runs-store.ts';
 import { MergedHeadline } from './MergedHeadline.tsx';
 import { useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { type RunVerdict, runVerdictOf, verdictText } from '../../base/run/run-verdict.ts';
@@ -126,15 +125,14 @@ function Notes({ run, isLive }: { readonly run: RunState; readonly isLive: boole
     shownStatus(run) === 'running' ? summary?.startedAt : undefined,
   );
   const level = levelOf(useDocument());
-  const hasDraft = useIsDraft();
-  // The canvas also follows the runs of other callers, which ran what is published or their own draft.
+  // The canvas also follows the runs of other callers.
   const isOfOthers = outcome !== undefined && outcome.invocation !== ownRun();
   const mayLose =
     shownUpdateOf(run)?.isUnchecked === true && outcome?.consistency !== 'serializable';
   const reads = [...nodes.values()].flatMap((node) => node.reads);
   const hits = reads.filter((read) => read.outcome === 'hit').length;
   const notes = [
-    isOfOthers && (outcome.isDraft === true ? 'a draft' : hasDraft && 'without your draft'),
+    isOfOthers && outcome.isDraft === true && 'a draft',
     isOfOthers && outcome.consistency !== level && levelWords(outcome.consistency),
     !isLive && isOpen(shownStatus(run)) && 'last known state',
     outcome?.isDryRun === true && 'dry run, wrote nothing',
@@ -279,11 +277,13 @@ function Links({ run }: { readonly run: ListedRun }) {
 export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undefined }) {
   const run = useRun((state) => state);
   const isLive = useStore(useBackend().connection, isCurrent);
-  const outdated = useOutdatedRun();
   const wait = useTriedWait(run);
   const verdict = useVerdict(run);
   const merged = useMergedRuns();
   const { dag, invocation } = run;
+  const rival = useStore(twoRunsStore, (pair) =>
+    pair.includes(invocation ?? '') ? pair.find((one) => one !== invocation) : undefined,
+  );
   if (otherRun !== undefined) {
     return (
       <div className={styles['headline']} role="status" data-testid="provenance" data-kind="OTHER">
@@ -303,7 +303,6 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   const isHeld = failed?.type === 'request-held';
   const culprit = failed?.function === undefined || wait !== undefined ? undefined : failed.node;
   const card = (culprit && block?.card) ?? culprit;
-  const behind = outdated === undefined ? 0 : versionsBehind(outdated);
   return (
     <div
       className={styles['headline']}
@@ -322,11 +321,6 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
         ) : (
           <MergedHeadline merged={merged} />
         )}
-        {behind > 0 && (
-          <Link href={listedRunAddress({ dag, invocation }, { changes: 1 })}>
-            {behindText(behind)}
-          </Link>
-        )}
       </div>
       <span className={styles['links']}>
         {isOpen(status) && <CancelButton key={invocation} invocation={invocation} />}
@@ -344,6 +338,11 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
           </Button>
         )}
         {run.outcome && <RetryWithDraft key={`retry ${invocation}`} run={run.outcome} />}
+        {rival !== undefined && merged === undefined && (
+          <Button size="small" data-testid="other-run" onPress={() => changeQuery({ run: rival })}>
+            Show the other run
+          </Button>
+        )}
         {(merged ?? shownUpdateOf(run)) !== undefined && (
           <Button data-testid="run-two" onPress={() => offeredCommands().get('run-two')?.()}>
             <Copy size={14} aria-hidden />

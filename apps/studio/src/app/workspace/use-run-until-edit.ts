@@ -1,29 +1,45 @@
-/** A run stays on the canvas until the next edit. Then the example is back. */
-import type { InvocationStatus } from '@stormglass/contract';
+/** A run stays on the canvas only while that shows the drawing and the code that ran. Then the example is back. */
+import { getProgram } from '@stormglass/client';
+import type { InvocationProgram, InvocationStatus } from '@stormglass/contract';
 import { useEffect, useState } from 'react';
 import { changeQuery } from '../../base/address/use-address-query.ts';
-import { useBackend } from '../../base/backend/backend.ts';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { runStoreOf } from '../../base/backend/run-store.ts';
-import type { Command } from '../../base/document/command.ts';
-import { documentStore, hasUnsavedChanges } from '../../base/document/document-store.ts';
+import { changesWhatRuns } from '../../base/document/changes-what-runs.ts';
+import {
+  documentStore,
+  getDocument,
+  hasUnsavedChanges,
+} from '../../base/document/document-store.ts';
+import { functionStoreOf } from '../../base/document/function-store.ts';
 import type { UndoHistory } from '../../base/document/undo-history.ts';
+import { whileBusy } from '../../base/ui/busy.ts';
 import { onExampleChange } from '../../author/example/examples.ts';
-
-/** These leave what runs as it is. */
-const LOOKS: ReadonlySet<Command['type']> = new Set([
-  'move-nodes',
-  'set-note',
-  'set-intent',
-  'rename-node',
-]);
 
 /** Whether one gesture was done, undone or typed on. Opening and publishing replace the whole history. */
 function isEdit(now: UndoHistory, before: UndoHistory): boolean {
   if (now === before || now.base !== before.base) return false;
   const gesture = now.done < before.done ? before.gestures[now.done] : now.gestures[now.done - 1];
-  const commands = gesture?.commands ?? [];
-  const isRename = commands.some(({ type }) => type === 'rename-node');
-  return !isRename && commands.some(({ type }) => !LOOKS.has(type));
+  return gesture !== undefined && changesWhatRuns(gesture);
+}
+
+/** Whether a new run of a caller would have what the editor shows. */
+function showsPublished(backend: Backend): boolean {
+  const [open, { drafts }] = [documentStore.getState(), functionStoreOf(backend).getState()];
+  const hasCode = getDocument().nodes.some((node) => drafts.has(node.function ?? ''));
+  return !hasUnsavedChanges(open) && !hasCode && open.newer === undefined;
+}
+
+async function loadProgram(
+  backend: Backend,
+  invocation: string,
+): Promise<InvocationProgram | undefined> {
+  const [program, { catchUpWithRun }] = await Promise.all([
+    getProgram(backend, invocation),
+    import('./ran-shown-code.ts'),
+  ]);
+  if (program.ok) await catchUpWithRun(backend, program.value);
+  return program.ok ? program.value : undefined;
 }
 
 /** Returns the run that an edit has taken away, which may be retried with the draft. */
@@ -32,7 +48,8 @@ export function useRunUntilEdit(): InvocationStatus | undefined {
   const [left, setLeft] = useState<InvocationStatus>();
   useEffect(() => {
     const runs = runStoreOf(backend);
-    let isPaused = false;
+    let [isPaused, round] = [false, 0];
+    let loaded: { invocation: string; program: ReturnType<typeof loadProgram> } | undefined;
     function leave() {
       const { invocation, outcome } = runs.state.getState();
       if (invocation === undefined) return;
@@ -41,21 +58,52 @@ export function useRunUntilEdit(): InvocationStatus | undefined {
       runs.setFollow(false);
       changeQuery({ run: undefined });
     }
+    async function compare() {
+      const [mine, { invocation }] = [(round += 1), runs.state.getState()];
+      if (invocation === undefined) return;
+      if (loaded?.invocation !== invocation)
+        loaded = { invocation, program: whileBusy(loadProgram(backend, invocation)) };
+      const program = await loaded.program;
+      const { phase, isSaving } = documentStore.getState();
+      if (program === undefined || phase.status !== 'open' || isSaving) return;
+      const isShown = await (await import('./ran-shown-code.ts')).ranShownCode(backend, program);
+      if (!isShown && mine === round) leave();
+    }
     const stops = [
       onExampleChange(leave),
-      documentStore.subscribe(({ history, isSaving }, before) => {
+      documentStore.subscribe(({ history, isSaving, phase }, before) => {
         if (!isSaving && isEdit(history, before.history)) leave();
+        else if (
+          history.base !== before.history.base ||
+          isSaving !== before.isSaving ||
+          phase !== before.phase
+        )
+          void compare();
+      }),
+      functionStoreOf(backend).subscribe(({ drafts, functions }, before) => {
+        if (drafts !== before.drafts || functions !== before.functions) void compare();
+      }),
+      runs.state.subscribe(({ invocation }, before) => {
+        if (invocation !== before.invocation) void compare();
       }),
       // A caller's run shows again once there is no draft that it would hide.
       backend.live.subscribe(({ newestOf }, before) => {
-        const open = documentStore.getState();
-        const isNew = newestOf.get(open.name) !== before.newestOf.get(open.name);
-        if (!isPaused || !isNew || hasUnsavedChanges(open)) return;
+        const { name } = documentStore.getState();
+        if (
+          !isPaused ||
+          newestOf.get(name) === before.newestOf.get(name) ||
+          !showsPublished(backend)
+        )
+          return;
         isPaused = false;
         runs.setFollow(true);
       }),
     ];
-    return () => stops.forEach((stop) => stop());
+    void compare();
+    return () => {
+      round += 1;
+      for (const stop of stops) stop();
+    };
   }, [backend]);
   return left;
 }

@@ -1,5 +1,6 @@
 /** *Send it*: runs a request's code on the server, with the example's values. */
 import { getRecordedResponse, getTrace, invokeFunction } from '@stormglass/client';
+import { type Problem, thrownError } from '@stormglass/contract';
 import type { Backend } from '../../base/backend/backend.ts';
 import { memberAt } from '../../base/blocks/code/read-as.ts';
 import { isWayUnknown } from '../../base/blocks/kinds/request/page-ends.ts';
@@ -31,6 +32,10 @@ export interface SentExample {
 function readingOf({ as, of, else: standIn, leaveOut, isList, mayBeEmpty }: Reading): Reading {
   return { as, of, else: standIn, leaveOut, isList, mayBeEmpty };
 }
+
+/** The block's own words, without the name of its function. */
+const reasonOf = (problem: Problem): string =>
+  thrownError.safeParse(problem['error']).data?.message ?? problem.detail;
 
 /** The example's values are passed as the fields of an item. */
 async function invokeForm(backend: Backend, form: Request, valueOf: (chip: Chip) => unknown) {
@@ -69,7 +74,7 @@ export async function sendExample(
   valueOf: (chip: Chip) => unknown,
 ): Promise<SentExample> {
   const first = await invokeForm(backend, { ...form, pages: undefined }, valueOf);
-  if (!first.ok) return { problem: first.problem.detail };
+  if (!first.ok) return { problem: reasonOf(first.problem) };
   const headers = await loadHeaders(backend, first.value.invocation);
   const page = { body: first.value.result ?? null, headers };
   if (form.pages === undefined) return { page };
@@ -89,7 +94,7 @@ export async function sendExample(
     },
     valueOf,
   );
-  if (!two.ok) return { page, pages, problem: two.problem.detail };
+  if (!two.ok) return { page, pages, problem: reasonOf(two.problem) };
   const isTested = memberAt(two.value.result, ['pages']) === 2 || form.pages.isTested === true;
   return { page, pages: isTested ? { ...pages, isTested } : pages };
 }

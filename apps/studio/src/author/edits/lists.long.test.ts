@@ -6,6 +6,7 @@ import {
   listInvocations,
   listKeys,
   putOutboundHosts,
+  putTrigger,
   startDag,
   unwrap,
 } from '@stormglass/client';
@@ -320,6 +321,21 @@ test('a pause holds for all items of the box, so none is sent while it lasts', a
     range(10).map(() => expect.stringMatching(/asks for a pause of \d+ s/u)),
   );
   expect(sentIds().filter((id) => id > 2)).toEqual([]);
+});
+
+test('the start day is that of a schedule which is added or changed later', async () => {
+  const drawer = new Drawer({ nodes: [] });
+  drawer.add('day', { block: 'make', name: 'day', value: { $run: 'day' } });
+  const name = await publish(drawer);
+  // These two zones never have the same day.
+  for (const timezone of ['Pacific/Kiritimati', 'Pacific/Pago_Pago']) {
+    await unwrap(
+      putTrigger(client, name, { dag: name, schedule: { cron: '0 7 29 2 *', timezone } }),
+    );
+    const { result, startedAt, arguments: recorded } = await run(name);
+    expect(result).toBe(new Date(startedAt).toLocaleDateString('en-CA', { timeZone: timezone }));
+    expect(recorded ?? {}).toEqual({});
+  }
 });
 
 test('with too many new items it sends none, or else stops and leaves the rest new', async () => {

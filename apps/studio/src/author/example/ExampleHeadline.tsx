@@ -42,10 +42,19 @@ export function ExampleHeadline() {
     (problem) => isOpenWarning(problem) && problem.kind !== 'lost-update',
   );
   const { lead, rest, failing } = exampleWordsOf(sketch, preview, useRollbacks());
+  const missing = problems.filter(({ kind }) => kind === 'empty').length;
   if (fault !== undefined)
     return (
       <div className={styles['line']}>
-        <Words tone="amber" lead={fault.headline[0]} rest={fault.headline[1]} />
+        <Words
+          tone="amber"
+          lead={
+            fault.kind === 'empty' && missing > 1
+              ? `${missing} values are missing.`
+              : fault.headline[0]
+          }
+          rest={fault.headline[1]}
+        />
         <Button data-testid="show-fault" onPress={() => showProblem(fault)}>
           {fault.kind === 'empty' ? 'Fill it in' : 'Show it'}
           <Shortcut keys={commands['next-mark'].keys[0]} />

@@ -21,8 +21,8 @@ export function dayZoneWarnings(
       kind: 'day-zone',
       card: id,
       headline: [
-        `The start day is the day in ${other}.`,
-        `The schedule runs in ${zone}, where it can be another day.`,
+        `The example and the draft use the start day of ${other}.`,
+        `The schedule runs in ${zone}, and published runs use the day there.`,
       ],
       fixes: [{ label: 'Use the schedule’s zone', edit: (now) => zoneCommands(now, zone) }],
     };

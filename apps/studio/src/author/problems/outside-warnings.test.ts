@@ -7,7 +7,6 @@ import type { Condition, FormOf } from '../../base/document/forms.ts';
 import { Drawer } from '../edits/testkit/drawer.ts';
 import { ROLLS_BACK } from '../triggers/rollbacks.ts';
 import type { OutsideContext } from './context.ts';
-import { otherDayZoneOf } from '../../base/document/day-zones.ts';
 import { findProblems } from './find-problems.ts';
 import { outsideCheckOf } from './outside-warnings.ts';
 import { resumersOf } from './unfit-resumes.ts';
@@ -88,8 +87,6 @@ test('a start day names its zone, and is warned of if the schedule has another',
   expect(warningOf(drawer, 'day-zone')).toBeUndefined();
   expect(warningOf(drawer, 'day-zone', inZone('pacific/auckland'))).toBeUndefined();
   expect(warningOf(drawer, 'day-zone', inZone())?.card).toBe('keep');
-  expect(otherDayZoneOf(document.nodes, 'Europe/Rome')).toBe('Pacific/Auckland');
-  expect(otherDayZoneOf(document.nodes, 'Europe/Ro')).toBeUndefined();
   applyFix(drawer, 'day-zone', inZone('America/Los_Angeles'));
 });
 

@@ -14,6 +14,7 @@ import { WarningList } from '../../base/ui/WarningList.tsx';
 import { withCode } from '../paths/Words.tsx';
 import { DagWarnings } from './DagWarnings.tsx';
 import { followInAddress } from './catch-up.ts';
+import { ForgottenNotices } from './ForgottenNotices.tsx';
 import type { Change, Publication } from './publication.ts';
 import type { Choice } from './question-store.ts';
 import { BlockChanges } from '../../base/diff/BlockChanges.tsx';
@@ -128,10 +129,10 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
     }
     choose('confirm');
   }
-  const { signatures, breaks, warnings, dagWarnings, fixedKeys = [] } = question;
+  const { signatures, breaks, warnings, dagWarnings, fixedKeys = [], forgotten = [] } = question;
   const unfit =
     question.resumers?.filter(({ incompatibility }) => incompatibility !== undefined) ?? [];
-  const isHarmful = breaks.length + unfit.length > 0;
+  const isHarmful = breaks.length + unfit.length + forgotten.length > 0;
   return (
     <Dialog
       title="Publish the draft?"
@@ -175,6 +176,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
             }}
           />
         )}
+        <ForgottenNotices forgotten={forgotten} />
         <Rows
           title="It changes all of these together"
           rows={changedRows(question, text.trim(), nowOf(backend))}

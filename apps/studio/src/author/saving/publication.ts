@@ -4,6 +4,7 @@ import { type DagName, functionsCalledBy, withSubDags } from '@stormglass/core';
 import type { TriggerChange } from '../../base/document/document.ts';
 import type { FixedKey } from '../../base/document/fixed-key.ts';
 import type { BlockChange } from '../../base/diff/block-changes.ts';
+import type { ForgottenItems } from './forgotten-items.ts';
 import type { Resumer } from '../problems/unfit-resumes.ts';
 
 export interface Change {
@@ -44,6 +45,7 @@ export interface Publication {
     | undefined;
   /** The open DAG's requests whose idempotency key is the same in all runs. */
   readonly fixedKeys?: readonly FixedKey[] | undefined;
+  readonly forgotten?: readonly ForgottenItems[] | undefined;
   readonly warnings?: BundleImported['warnings'];
   readonly dagWarnings?: BundleImported['dagWarnings'];
 }

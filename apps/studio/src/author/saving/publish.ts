@@ -20,6 +20,7 @@ import {
   getDocument,
   hasUnsavedChanges,
   keepMine,
+  performGesture,
   persistDocument,
   takeNewer,
 } from '../../base/document/document-store.ts';
@@ -47,7 +48,9 @@ import { promptUser } from './question-store.ts';
 import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { withoutTriggerChanges } from '../../base/document/undo-history.ts';
-import { deleteTriggers, triggerFieldsOf, findUnseenChange } from './trigger-changes.ts';
+import { loadForgottenItems } from './forgotten-items.ts';
+import { updateLossyBlocks } from '../library/update-blocks.ts';
+import { ownNameCommands, triggerFieldsOf, unseenChangeOf } from './trigger-changes.ts';
 import { blockSourcesOf } from '../../base/blocks/use-block-functions.ts';
 import { blockChangesOf } from '../../base/diff/block-changes.ts';
 
@@ -110,7 +113,7 @@ const withRenames = <T extends Parameters<typeof inGraph>[0]>(
 ) => drafts.reduce((sofar, { renames }) => inGraph(sofar, renames), graph);
 
 const bundleOf = ({ functions, dag, followers }: Parts): BundleBody => ({
-  ...triggerFieldsOf(dag),
+  ...triggerFieldsOf(dag?.name, dag?.document.triggers ?? []),
   stormglass: 2,
   onConflict: 'replace',
   functions: functions.map(({ body }) => body),
@@ -121,6 +124,7 @@ const bundleOf = ({ functions, dag, followers }: Parts): BundleBody => ({
       `dags/${name}`,
       etag ?? null,
     ]),
+    ...(dag?.document.triggers ?? []).map(({ name, etag }) => [`triggers/${name}`, etag ?? null]),
   ]),
 });
 
@@ -144,15 +148,11 @@ async function notePublished(backend: Backend, { functions, dag, followers }: Pa
   if (current.ok) compareWithServer(current.value);
 }
 
-async function noteTriggersPublished(
-  backend: Backend,
-  dag: DagName | undefined,
-  refusals: ReadonlyMap<string, Problem>,
-): Promise<void> {
+async function noteTriggersPublished(backend: Backend, dag: DagName | undefined): Promise<void> {
   await reloadQueries(backend);
   const { name, history } = documentStore.getState();
   if (name !== dag) return;
-  documentStore.setState({ history: withoutTriggerChanges(history, (one) => refusals.has(one)) });
+  documentStore.setState({ history: withoutTriggerChanges(history) });
   persistDocument(documentStore.getState());
 }
 
@@ -187,7 +187,20 @@ async function confirmAndSend(
     previewBundle(backend, bundleOf(parts)),
     listTriggers(backend),
   ]);
+  if (!triggers.ok) return triggers.problem;
   const changed = parts.dag?.document.triggers ?? [];
+  const published = parts.dag?.etag === undefined ? undefined : parts.dag.name;
+  const renames = ownNameCommands(published, changed, triggers.value);
+  if (renames.length > 0) {
+    if (getDocument() !== parts.dag?.document) return 'ended';
+    performGesture('Give the trigger a free name', ...renames);
+    return 'changed-meanwhile';
+  }
+  const unseen = unseenChangeOf(changed, triggers.value);
+  if (unseen !== undefined) {
+    await reloadQueries(backend);
+    return unseen;
+  }
   if (!preview.ok) {
     if (isConflict(preview)) return 'changed-meanwhile';
     // A DAG that the renames do not fix stays as it is, and the dialog names it as broken.
@@ -196,7 +209,6 @@ async function confirmAndSend(
       ? confirmAndSend(backend, { ...parts, followers }, dags)
       : preview.problem;
   }
-  if (!triggers.ok) return triggers.problem;
   const signatures = parts.functions.flatMap(({ body: { name }, published, parameters: after }) => {
     const before = published?.parameters ?? [];
     return before.every((one) => after.includes(one)) ? [] : { name, before, after };
@@ -225,6 +237,8 @@ async function confirmAndSend(
     before && after
       ? resumersOf(dags, await namesInResumes(backend, after.name, dags), before, after)
       : [];
+  const forgotten = before && after && (await loadForgottenItems(backend, before, after));
+  if (forgotten?.ok === false) return forgotten.problem;
   const question = {
     kind: 'publish',
     ...reach,
@@ -233,27 +247,24 @@ async function confirmAndSend(
     open,
     resumers,
     fixedKeys,
+    forgotten: forgotten?.value,
   } as const;
   const choice = reach.changes.length > 0 ? await promptUser(question) : 'confirm';
   if (choice !== 'confirm') return choice === 'edited' ? 'changed-meanwhile' : 'ended';
   // The dialog gives a new DAG its name.
   const isNew = dag !== undefined && dag.etag === undefined;
   const named = isNew ? { ...parts, dag: { ...dag, name: documentStore.getState().name } } : parts;
-  const unseen = await findUnseenChange(backend, changed);
-  if (unseen !== undefined) {
-    await reloadQueries(backend);
-    return unseen;
-  }
   const response = await importBundle(backend, bundleOf(named));
   if (!response.ok) return isConflict(response) ? 'changed-meanwhile' : response.problem;
-  const refusals = await deleteTriggers(backend, changed);
-  if (changed.length > 0) await noteTriggersPublished(backend, named.dag?.name, refusals);
+  if (changed.length > 0) await noteTriggersPublished(backend, named.dag?.name);
   await notePublished(backend, named);
-  return [...refusals.values()][0] ?? 'ended';
+  return 'ended';
 }
 
 async function attempt(backend: Backend, only: FunctionName | undefined): Promise<Outcome> {
   await catchUp(backend);
+  const refusal = only === undefined ? await updateLossyBlocks(backend) : undefined;
+  if (refusal !== undefined) return refusal;
   const functions = await checkDrafts(backend, only);
   if (functions === undefined) return 'ended';
   for (const { renames, published } of functions)

@@ -1,34 +1,52 @@
-/** Publishes the changes that a draft makes to its DAG's triggers. */
-import { deleteTrigger, listTriggers, orAbsent } from '@stormglass/client';
-import type { Problem } from '@stormglass/contract';
+/** Publishes the changes that a draft makes to its DAG's triggers. Pure. */
+import type { Problem, TriggerDetail } from '@stormglass/contract';
 import type { DagName } from '@stormglass/core';
-import type { Backend } from '../../base/backend/backend.ts';
-import type { DagDocument, TriggerChange } from '../../base/document/document.ts';
+import type { SetTrigger } from '../../base/document/commands/set-trigger.ts';
+import type { TriggerChange } from '../../base/document/document.ts';
+import { unusedName } from '../triggers/trigger-form.ts';
 
-/** The fields of a bundle for the new and changed triggers. */
-export function triggerFieldsOf(
-  dag: { readonly name: DagName; readonly document: DagDocument } | undefined,
-) {
-  const put = dag?.document.triggers?.filter(({ body }) => body !== undefined) ?? [];
-  const triggers = put.map(({ name, body }) => ({ ...body, name, dag: dag?.name }));
-  return put.length === 0 ? {} : { triggers, enableTriggers: true };
+/** The fields of a bundle that save and delete the triggers. */
+export function triggerFieldsOf(dag: DagName | undefined, changes: readonly TriggerChange[]) {
+  const triggers = changes.flatMap(({ name, body }) => (body ? { ...body, name, dag } : []));
+  const deleteTriggers = changes.flatMap(({ name, body }) => (body ? [] : name));
+  return {
+    ...(triggers.length > 0 && { triggers, enableTriggers: true }),
+    ...(deleteTriggers.length > 0 && { deleteTriggers }),
+  };
 }
 
 /**
- * The problem if the server's trigger is no longer the one with which a change began. A bundle has no
- * precondition for triggers, so this is asked right before it is sent.
+ * The commands that keep a draft away from the triggers of others, which may have taken its names since it was
+ * drawn. A trigger of the draft gets a free name, and the deletion of one that is no longer the DAG's is dropped.
+ * @param dag `undefined` if the DAG has not been published
  */
-export async function findUnseenChange(
-  backend: Backend,
+export function ownNameCommands(
+  dag: DagName | undefined,
   changes: readonly TriggerChange[],
-): Promise<Problem | undefined> {
-  if (changes.length === 0) return undefined;
-  const listed = await listTriggers(backend);
-  if (!listed.ok) return listed.problem;
-  const unseen = changes.find(({ name, body, etag }) => {
-    const now = listed.value.find((one) => one.name === name)?.etag;
-    return now !== etag && (now ?? body) !== undefined;
+  listed: readonly TriggerDetail[],
+): SetTrigger[] {
+  const taken = [...listed, ...changes].map(({ name }) => name);
+  return changes.flatMap(({ name, body }): SetTrigger[] => {
+    const holder = listed.find((trigger) => trigger.name === name);
+    const isOwn =
+      holder === undefined ? body !== undefined : dag !== undefined && holder.dag === dag;
+    if (isOwn) return [];
+    const dropped = { type: 'set-trigger', name } as const;
+    if (body === undefined) return [dropped];
+    const free = unusedName(name.replace(/-\d+$/u, ''), taken);
+    taken.push(free);
+    return [dropped, { type: 'set-trigger', name: free, body }];
   });
+}
+
+/** The problem if the server's trigger is no longer the one with which a change began. */
+export function unseenChangeOf(
+  changes: readonly TriggerChange[],
+  listed: readonly TriggerDetail[],
+): Problem | undefined {
+  const unseen = changes.find(
+    ({ name, etag }) => listed.find((one) => one.name === name)?.etag !== etag,
+  );
   return (
     unseen && {
       type: 'precondition-failed',
@@ -36,19 +54,5 @@ export async function findUnseenChange(
       status: 412,
       detail: `The trigger ${unseen.name} has changed on the server since your draft began. Change it again in the start’s panel to replace that, or undo your change.`,
     }
-  );
-}
-
-/** A bundle deletes nothing, so this follows it. Resolves to the refusals, by trigger. */
-export async function deleteTriggers(
-  backend: Backend,
-  changes: readonly TriggerChange[],
-): Promise<ReadonlyMap<string, Problem>> {
-  const gone = changes.filter(({ body }) => body === undefined);
-  const responses = await Promise.all(
-    gone.map(async ({ name }) => [name, orAbsent(await deleteTrigger(backend, name))] as const),
-  );
-  return new Map(
-    responses.flatMap(([name, one]) => (one.ok ? [] : [[name, one.problem] as const])),
   );
 }

@@ -9,7 +9,6 @@ import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { Button } from '../../base/ui/Button.tsx';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
-import { DayZoneNotice } from './DayZoneNotice.tsx';
 import { ClosedPorts } from './ClosedPorts.tsx';
 import { Gives } from './Gives.tsx';
 import { LastRuns } from './LastRuns.tsx';
@@ -180,9 +179,6 @@ export function TriggerEditor(props: TriggerEditorProps) {
         {choosesTarget && <TargetField {...fields} />}
         {form.kind === 'http' && <AddressFields {...fields} />}
         {form.kind === 'schedule' && <ScheduleFields {...fields} />}
-        {form.kind === 'schedule' && form.timing === 'cron' && form.target?.kind === 'dag' && (
-          <DayZoneNotice dag={form.target.name} zone={form.timezone.trim() || 'UTC'} />
-        )}
         {form.kind === 'key' && <KeyFields {...fields} />}
         {form.kind === 'failure' && <FailureFields {...fields} />}
         {ports && form.target && (

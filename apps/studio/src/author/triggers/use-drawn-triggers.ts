@@ -16,7 +16,8 @@ export function useDrawnTriggers() {
   const names = new Set([...shown, ...changes].map(({ name }) => name));
   const drawn = [...names].flatMap((name): DrawnTrigger | [] => {
     const [published, change] = [
-      all.find((one) => one.name === name),
+      // Another DAG may have taken the name of a trigger that is still a draft.
+      shown.find((one) => one.name === name),
       changes.find((candidate) => candidate.name === name),
     ];
     if (change?.body === undefined)

@@ -1,23 +1,24 @@
 /** The saved versions: which two are compared, and which one to restore. */
-import type { VersionList } from '@stormglass/contract';
+import type { PublishList } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { useShowsActions } from '../../base/backend/use-rights.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { changeQuery } from '../../base/address/use-address-query.ts';
 import { countText } from '../../base/text/format-amount.ts';
+import { capital, namesText } from '../../base/text/phrases.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import page from '../../base/page/Page.module.css';
 import styles from './Versions.module.css';
 
 interface VersionTableProps {
-  readonly versions: VersionList['versions'];
-  readonly compared: Readonly<Record<'from' | 'to', number>>;
+  readonly versions: PublishList['versions'];
+  readonly compared: Readonly<Record<'from' | 'to', string>>;
   /** A deleted DAG or function has no current version. */
   readonly isDeleted: boolean;
   /** @param versions with commas between them */
   readonly runsOf: (versions: string) => string | undefined;
-  readonly onRestore: (version: number) => void;
+  readonly onRestore: (id: string) => void;
 }
 
 /** More equal versions than these would make the address of their runs too long. */
@@ -41,35 +42,53 @@ export function VersionTable(props: VersionTableProps) {
           </tr>
         </thead>
         <tbody>
-          {versions.map(({ version, firstVersion = version, savedAt, actor, runs }, index) => {
-            const length = version - firstVersion + 1;
+          {versions.map((entry, index) => {
+            const { id, version, firstVersion = version, savedAt, actor, runs } = entry;
+            const hasDrawing = id === `${version}`;
+            const length = hasDrawing ? version - firstVersion + 1 : 1;
+            const isCompared = (chosen: string) =>
+              hasDrawing && !chosen.includes('.')
+                ? firstVersion <= Number(chosen) && Number(chosen) <= version
+                : chosen === id;
+            const parts = [
+              ...entry.functions.map((name) => `function ${name}`),
+              ...entry.triggers.map((name) => `trigger ${name}`),
+            ];
             const href =
               runs === 0 || length > LINKED_VERSIONS_MAX
                 ? undefined
                 : runsOf(Array.from({ length }, (_, at) => firstVersion + at).join(','));
             return (
-              <tr key={version}>
+              <tr key={id}>
                 {(['from', 'to'] as const).map((side) => (
                   <td key={side}>
                     <input
                       type="radio"
                       name={side}
-                      aria-label={`Compare ${side} version ${version}`}
-                      checked={firstVersion <= compared[side] && compared[side] <= version}
-                      onChange={() => changeQuery({ ...compared, [side]: version })}
+                      aria-label={`Compare ${side} version ${id}`}
+                      checked={isCompared(compared[side])}
+                      onChange={() => changeQuery({ ...compared, [side]: id })}
                     />
                   </td>
                 ))}
                 <td>
                   <p>
-                    <strong>{length === 1 ? `v${version}` : `v${firstVersion}–${version}`}</strong>{' '}
-                    ·{' '}
-                    {href === undefined ? (
-                      countText(runs, 'run')
-                    ) : (
-                      <Link href={href}>{countText(runs, 'run')}</Link>
+                    <strong>{length === 1 ? `v${id}` : `v${firstVersion}–${version}`}</strong>
+                    {hasDrawing && (
+                      <>
+                        {' '}
+                        ·{' '}
+                        {href === undefined ? (
+                          countText(runs, 'run')
+                        ) : (
+                          <Link href={href}>{countText(runs, 'run')}</Link>
+                        )}
+                      </>
                     )}
                   </p>
+                  {parts.length > 0 && (
+                    <p>{capital(namesText(hasDrawing ? ['drawing', ...parts] : parts))}</p>
+                  )}
                   <p className={page['quiet']}>
                     {savedAt !== undefined && timeText(savedAt, nowOf(backend))}
                     {actor !== undefined && ` by ${actor}`}
@@ -83,10 +102,10 @@ export function VersionTable(props: VersionTableProps) {
                     showsActions && (
                       <Button
                         size="small"
-                        aria-label={`Restore version ${version}`}
-                        data-testid={`restore-${version}`}
+                        aria-label={`Restore version ${id}`}
+                        data-testid={`restore-${id}`}
                         needs="deploy"
-                        onPress={() => onRestore(version)}
+                        onPress={() => onRestore(id)}
                       >
                         Restore
                       </Button>

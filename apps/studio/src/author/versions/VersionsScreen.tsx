@@ -1,9 +1,9 @@
 /** The versions of a DAG or function: list, compare any two, restore. */
-import type { OfDeleted } from '@stormglass/client';
-import { useState } from 'react';
+import { type ApiResult, getFunctionVersion, getPublish } from '@stormglass/client';
+import { type ComponentType, useState } from 'react';
 import { Redirect } from 'wouter';
 import { useBackend } from '../../base/backend/backend.ts';
-import { usePages, useRequest } from '../../base/backend/queries.ts';
+import { type QueryKey, usePages, useRequest } from '../../base/backend/queries.ts';
 import { useHasPython } from '../../base/document/use-has-python.ts';
 import { ListEnd } from '../../base/page/ListEnd.tsx';
 import { Page } from '../../base/page/Page.tsx';
@@ -14,6 +14,8 @@ import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { runsAddress, versionsAddress } from '../../base/address/addresses.ts';
 import { VersionTable } from './VersionTable.tsx';
 import { type Definition, type Versioned, versionedDag, versionedFunction } from './versioned.ts';
+import { FunctionDiff, PublishDiff, type VersionPair } from './Diffs.tsx';
+import { RestorePublish } from './RestorePublish.tsx';
 import { RestoreVersion } from './RestoreVersion.tsx';
 import page from '../../base/page/Page.module.css';
 import styles from './Versions.module.css';
@@ -23,20 +25,22 @@ interface VersionsProps<T> {
   readonly name: string;
 }
 
-function Comparison<T extends Definition>({
-  of,
-  name,
-  deleted,
+interface ComparisonProps<Shown> extends Readonly<Record<'from' | 'to', string>> {
+  /** Identifies the subject in the cache. */
+  readonly subject: QueryKey;
+  readonly load: (id: string) => Promise<ApiResult<Shown>>;
+  readonly Diff: ComponentType<VersionPair<Shown>>;
+}
+
+function Comparison<Shown extends object>({
+  subject,
+  load,
+  Diff,
   from,
   to,
-}: VersionsProps<T> & OfDeleted & Readonly<Record<'from' | 'to', number>>) {
-  const backend = useBackend();
-  const before = useRequest([of.kind, name, deleted, from], () =>
-    of.get(backend, name, from, { deleted }),
-  );
-  const after = useRequest([of.kind, name, deleted, to], () =>
-    of.get(backend, name, to, { deleted }),
-  );
+}: ComparisonProps<Shown>) {
+  const before = useRequest([...subject, from], () => load(from));
+  const after = useRequest([...subject, to], () => load(to));
   return (
     <section className={page['stack']} aria-label="Changes">
       <h2 className={page['title']}>
@@ -44,7 +48,7 @@ function Comparison<T extends Definition>({
       </h2>
       <RetryNotice problem={before.problem ?? after.problem} />
       {before.value !== undefined && after.value !== undefined && (
-        <of.Diff before={before.value} after={after.value} />
+        <Diff before={before.value} after={after.value} />
       )}
     </section>
   );
@@ -53,7 +57,10 @@ function Comparison<T extends Definition>({
 function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
   const backend = useBackend();
   const query = useAddressQuery();
-  const [restoring, setRestoring] = useState<number>();
+  const [restoring, setRestoring] = useState<{
+    readonly id: string;
+    readonly isPublish: boolean;
+  }>();
   const { deleted } = query;
   const { value: current, problem } = useRequest([of.kind, name], () => of.current(backend, name));
   const { pages, paging } = usePages([of.kind, name, deleted, 'versions'], (cursor) =>
@@ -68,9 +75,12 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
 
   const versions = pages.flatMap((loaded) => loaded.versions);
   const isDeleted = pages[0]?.deleted === true;
-  const to = Number(query['to']) || (versions[0]?.version ?? 1);
-  const from =
-    Number(query['from']) || (versions.find(({ version }) => version < to)?.version ?? to);
+  const newest = versions[0]?.id ?? '1';
+  const to = query['to'] ?? newest;
+  const next = versions.findIndex(({ id }) => id === to) + 1;
+  const earlier = next > 0 ? versions[next] : versions.find(({ version }) => version < Number(to));
+  const from = query['from'] ?? earlier?.id ?? to;
+  const compared = { subject: [of.kind, name, deleted], from, to };
 
   const end = (
     <ListEnd paging={paging} more="Older versions" isEmpty={versions.length === 0}>
@@ -108,7 +118,7 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
               versions={versions}
               compared={{ from, to }}
               isDeleted={isDeleted}
-              onRestore={setRestoring}
+              onRestore={(id) => setRestoring({ id, isPublish: of.kind === 'dag' && !isDeleted })}
               // No link for a function: its count includes DAG runs, which cannot be filtered by function.
               runsOf={(version) =>
                 of.kind === 'dag' && (!isDeleted || current === undefined)
@@ -118,16 +128,36 @@ function Versions<T extends Definition>({ of, name }: VersionsProps<T>) {
             />
             {end}
           </div>
-          <Comparison of={of} name={name} deleted={deleted} from={from} to={to} />
+          {of.kind === 'dag' ? (
+            <Comparison
+              {...compared}
+              load={(id) => getPublish(backend, name, id, { deleted })}
+              Diff={PublishDiff}
+            />
+          ) : (
+            <Comparison
+              {...compared}
+              load={(id) => getFunctionVersion(backend, name, Number(id), { deleted })}
+              Diff={FunctionDiff}
+            />
+          )}
         </div>
       )}
-      {restoring !== undefined && isCurrentKnown && (
+      {restoring?.isPublish === true && (
+        <RestorePublish
+          name={name}
+          id={restoring.id}
+          newest={newest}
+          onClose={() => setRestoring(undefined)}
+        />
+      )}
+      {restoring?.isPublish === false && isCurrentKnown && (
         <RestoreVersion
           of={of}
           name={name}
           deleted={deleted}
           current={problem?.status === 404 || current?.name !== name ? undefined : current}
-          version={restoring}
+          version={Math.floor(Number(restoring.id))}
           onClose={() => setRestoring(undefined)}
         />
       )}

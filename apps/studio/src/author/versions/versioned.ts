@@ -6,8 +6,8 @@ import {
   getFunction,
   getFunctionVersion,
   ifUnchanged,
-  listDagVersions,
   listFunctionVersions,
+  listPublishes,
   type OfDeleted,
   type PageQuery,
   previewBundle,
@@ -22,13 +22,12 @@ import {
   type DagDetail,
   functionDetail,
   type FunctionDetail,
-  type VersionList,
+  type PublishList,
 } from '@stormglass/contract';
-import type { ComponentType } from 'react';
 import type { Backend } from '../../base/backend/backend.ts';
 import { closeDocument } from '../../base/document/document-store.ts';
 import { loadFunctions } from '../../base/document/function-store.ts';
-import { codeText, DagDiff, FunctionDiff, type VersionPair } from './Diffs.tsx';
+import { codeText } from './Diffs.tsx';
 import { dagText } from '../../base/diff/dag-changes.ts';
 
 export type Definition = DagDetail | FunctionDetail;
@@ -40,7 +39,7 @@ export interface Versioned<T> {
     backend: Backend,
     name: string,
     page: PageQuery & OfDeleted,
-  ) => Promise<ApiResult<VersionList>>;
+  ) => Promise<ApiResult<PublishList>>;
   readonly get: (
     backend: Backend,
     name: string,
@@ -65,13 +64,12 @@ export interface Versioned<T> {
   readonly caution: string;
   /** The same, where the DAG or function has been deleted. */
   readonly cautionIfDeleted?: string;
-  readonly Diff: ComponentType<VersionPair<T>>;
 }
 
 export const versionedDag: Versioned<DagDetail> = {
   kind: 'dag',
   current: getDag,
-  list: listDagVersions,
+  list: listPublishes,
   get: getDagVersion,
   restore: (backend, name, old, seen) =>
     putDag(backend, name, old, ifUnchanged(seen)).finally(closeDocument),
@@ -80,17 +78,27 @@ export const versionedDag: Versioned<DagDetail> = {
     previewBundle(backend, { stormglass: 2, onConflict: 'replace', dags: [{ ...old, name }] }).then(
       (result) => ({ ok: true, value: { dagWarnings: result.ok ? result.value.dagWarnings : [] } }),
     ),
-  caution: 'Its functions keep today’s code: they have versions of their own.',
-  cautionIfDeleted: 'If one of its functions is deleted too, restore that first.',
+  caution: 'Its functions keep today’s code.',
+  cautionIfDeleted:
+    'If one of its functions is deleted too, restore that first. Restore once more to bring back its triggers and its functions’ code of that time.',
   schema: dagDetail,
   textOf: dagText,
-  Diff: DagDiff,
 };
 
 export const versionedFunction: Versioned<FunctionDetail> = {
   kind: 'function',
   current: getFunction,
-  list: listFunctionVersions,
+  list: async (backend, name, page) => {
+    const listed = await listFunctionVersions(backend, name, page);
+    if (!listed.ok) return listed;
+    const versions = listed.value.versions.map((entry) => ({
+      ...entry,
+      id: `${entry.version}`,
+      functions: [],
+      triggers: [],
+    }));
+    return { ok: true, value: { ...listed.value, versions } };
+  },
   get: getFunctionVersion,
   restore: async (backend, name, old, seen) => {
     const response = await putFunction(backend, name, old, ifUnchanged(seen));
@@ -101,5 +109,4 @@ export const versionedFunction: Versioned<FunctionDetail> = {
   preview: previewFunction,
   schema: functionDetail,
   textOf: codeText,
-  Diff: FunctionDiff,
 };

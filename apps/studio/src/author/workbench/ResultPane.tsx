@@ -132,6 +132,8 @@ interface ResultPaneProps {
   readonly trial: Trial | undefined;
   /** The code or the inputs have changed since the trial. */
   readonly isOutdated: boolean;
+  /** The code on the screen is not the one that gave the result. */
+  readonly hasOtherCode: boolean;
   /** The run that the inputs are taken from. */
   readonly origin: NodeOfRun | undefined;
   readonly ref: Ref<HTMLElement>;
@@ -139,15 +141,17 @@ interface ResultPaneProps {
   readonly children: ReactNode;
 }
 
-export function ResultPane({ trial, isOutdated, origin, ref, children }: ResultPaneProps) {
-  const shown = trial === undefined ? origin : 'run' in trial ? trial.run : undefined;
+export function ResultPane(props: ResultPaneProps) {
+  const { trial, isOutdated, hasOtherCode, origin, ref, children } = props;
+  const last = trial === undefined ? origin : 'run' in trial ? trial.run : undefined;
+  const shown = hasOtherCode ? undefined : last;
   const outcome = shown && outcomeOf(shown);
-  const earlier = trial && origin && outcomeOf(origin);
+  const earlier = (trial !== undefined || hasOtherCode) && origin ? outcomeOf(origin) : undefined;
   const durationUs = shown?.ran?.durationUs;
   return (
     <section ref={ref} className={styles['result']} aria-label="Result of the node" tabIndex={0}>
       <h3 className={styles['heading']}>
-        {trial === undefined && origin !== undefined ? 'Result in that run' : 'Result'}
+        {trial === undefined && shown !== undefined ? 'Result in that run' : 'Result'}
         <span role="status" data-kind={outcome?.kind}>
           {outcome !== undefined && outcome.kind !== 'none' && (
             <>
@@ -157,7 +161,7 @@ export function ResultPane({ trial, isOutdated, origin, ref, children }: ResultP
           )}
         </span>
       </h3>
-      {trial !== undefined && 'problem' in trial && (
+      {trial !== undefined && 'problem' in trial && !hasOtherCode && (
         <Notice tone="danger">{detailWithFile(trial.problem)}</Notice>
       )}
       {trial === undefined && origin === undefined && (
@@ -170,8 +174,13 @@ export function ResultPane({ trial, isOutdated, origin, ref, children }: ResultP
         <OutcomeView outcome={outcome} />
       )}
       {children}
-      {isOutdated && (
-        <p className={styles['warning']}>The code or the inputs have changed since.</p>
+      {hasOtherCode ? (
+        <p className={styles['warning']}>
+          {trial === undefined ? 'That run had other code.' : 'The code has changed since.'}{' '}
+          <em>Run one node</em> shows what this code gives.
+        </p>
+      ) : (
+        isOutdated && <p className={styles['warning']}>The inputs have changed since.</p>
       )}
       {earlier !== undefined && earlier.kind !== 'none' && (
         <p className={styles['quiet']} data-testid="earlier-result">

@@ -232,7 +232,13 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
             onMount={onCodeWanted}
           />
         </div>
-        <ResultPane ref={resultPane} trial={tried?.trial} isOutdated={isOutdated} origin={origin}>
+        <ResultPane
+          ref={resultPane}
+          trial={tried?.trial}
+          isOutdated={isOutdated}
+          hasOtherCode={(tried?.source ?? origin?.source ?? source) !== source}
+          origin={origin}
+        >
           {tried !== undefined && 'run' in tried.trial && (
             <HeldRequests
               invocation={tried.trial.run.record.invocation}

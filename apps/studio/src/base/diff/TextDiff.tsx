@@ -14,7 +14,7 @@ interface Line {
   readonly after: number | undefined;
 }
 
-const split = (text: string) => text.replace(/\n$/u, '').split('\n');
+const split = (text: string) => (text === '' ? [] : text.replace(/\n$/u, '').split('\n'));
 
 export function stretchesOf(before: string, after: string): readonly (readonly Line[])[] {
   const parts = diffArrays(split(before), split(after), { timeout: DIFF_TIMEOUT_MS }) ?? [

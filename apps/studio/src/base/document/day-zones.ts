@@ -1,6 +1,5 @@
 /** Compares the time zones of the chips *start day* with those of schedules. Pure. */
-import type { DagNode } from '@stormglass/core';
-import { chipsInForm, type StoredForm, storedFormOf } from './forms.ts';
+import { chipsInForm, type StoredForm } from './forms.ts';
 
 /** One spelling for a zone's aliases. `undefined` for a name that is no zone. */
 function canonicalZoneOf(timeZone: string): string | undefined {
@@ -21,7 +20,3 @@ export function otherZoneIn(
     .flatMap((chip) => ('$run' in chip && chip.$run === 'day' ? (chip.zone ?? 'UTC') : []))
     .find((zone) => !known.includes(canonicalZoneOf(zone) ?? zone));
 }
-
-/** The zone of a *start day* among the nodes that differs from `zone`. */
-export const otherDayZoneOf = (nodes: readonly DagNode[], zone: string): string | undefined =>
-  nodes.map((node) => otherZoneIn(storedFormOf(node), [zone])).find(Boolean);

@@ -63,18 +63,13 @@ export function rewriteHistory(
   return restoreHistory(base, gestures, history.done);
 }
 
-/** The history without its changes of triggers, once the server has them. Pending ones stay. */
-export function withoutTriggerChanges(
-  { base, gestures, done }: UndoHistory,
-  isPending: (trigger: string) => boolean,
-): UndoHistory {
+/** The history without its changes of triggers, once the server has them. */
+export function withoutTriggerChanges({ base, gestures, done }: UndoHistory): UndoHistory {
   const rest = (some: readonly Gesture[]) =>
     some
       .map(({ label, commands }) => ({
         label,
-        commands: commands.filter(
-          (command) => command.type !== 'set-trigger' || isPending(command.name),
-        ),
+        commands: commands.filter((command) => command.type !== 'set-trigger'),
       }))
       .filter(({ commands }) => commands.length > 0);
   return restoreHistory(

@@ -130,9 +130,9 @@ export function PagesRows({ form, page, onEdit }: PagesRowsProps) {
         page={page}
         onChange={(path) => change({ items: path }, 'typed')}
       />
-      <LabelledRow label="Next page" row="pages.by">
+      <LabelledRow label="Pages by" row="pages.by">
         <Select
-          label="Next page"
+          label="Pages by"
           isLabelHidden
           choices={isWayUnknown(pages) ? [UNKNOWN_WAY, ...WAYS] : WAYS}
           value={isWayUnknown(pages) ? UNKNOWN_WAY.id : by}

@@ -85,7 +85,7 @@ export function useTriggerForm(
       return setTyped({ form: next, beside: stored });
     const body = bodyOf(next, isEnabled);
     const beside = JSON.stringify(body);
-    // Deletions are published last, so a deleted endpoint would still have its route.
+    // An endpoint that takes the route of a deleted one continues it, so that its API keys stay valid.
     const replaced = drawn.find(
       ({ state, trigger: { http } }) =>
         state === 'deleted' && http?.method === body.http?.method && http?.path === body.http?.path,

@@ -63,6 +63,8 @@ export interface Scope {
   readonly deadlineMs?: number | undefined;
   /** A request fails shortly before the deadline, so that the call can still return what it has done. */
   readonly endsInTime?: boolean;
+  /** Its idempotency keys are the same in every run, so the server keeps a response until a run commits it. */
+  readonly hasLastingKeys?: boolean;
 }
 
 export type Sources = Pick<Scope, 'results' | 'ofCaller'>;

@@ -14,6 +14,7 @@ export type Sender = (
     body: BodyInit | null;
     stopAt302: boolean;
     judgeBody: boolean;
+    once: boolean;
     signal: AbortSignal | null;
   },
 ) => Promise<Response>;
@@ -68,12 +69,21 @@ async function sendAfterPauses(request: FilledRequest, rules: AnswerRules, scope
   const stopAt302 = isUnsafeMethod(method) && rules.follows302 !== true;
   // The server then knows that a refusal has not acted, and lets another try ask again.
   const judgeBody = rules.acceptsRefusals !== true;
+  const once = scope.hasLastingKeys === true;
   for (let pauses = 0; ; pauses += 1) {
     await awaitPause(url, scope);
     const signal = endsInTime
       ? AbortSignal.timeout(Math.max(1, Math.floor(deadlineMs - performance.now())))
       : null;
-    const response = await sender(url, { method, headers, body, stopAt302, judgeBody, signal });
+    const response = await sender(url, {
+      method,
+      headers,
+      body,
+      stopAt302,
+      judgeBody,
+      once,
+      signal,
+    });
     if (response.status !== 429) return response;
     beginPause(url, response.headers, pauses, scope);
     await response.arrayBuffer();

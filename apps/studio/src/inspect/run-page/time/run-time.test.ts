@@ -54,6 +54,17 @@ const tickets = (waitMs: number): Line[] => [
   ).map(([ms, ...rest]): Line => [ms + waitMs, ...rest]),
 ];
 
+test('the three nodes of a For each share one row', () => {
+  const lines: Line[] = [
+    [0, 'invocation.started'],
+    ...call('all-list', 0, 10),
+    ...call('all-item', 10, 90, ...call('all-item[0]', 10, 90)),
+    ...call('all', 90, 100),
+  ];
+  const { rows } = timeOf(lines, { boxes: [['all-list', 'all-item', 'all']] });
+  expect(outline(rows)).toEqual(['all-item 100', '  [0] 80']);
+});
+
 test('queue, items, waits and tries have their rows, and a wait is no work', () => {
   const time = timeOf(tickets(90_000), { queuedUs: 400e3 });
   expect(outline(time.rows)).toEqual([

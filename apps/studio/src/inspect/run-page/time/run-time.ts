@@ -224,7 +224,27 @@ function queueBars(records: readonly EventRecord[], queuedUs: number): Bar[] {
   return bars;
 }
 
+/** The three nodes of a *For each* were drawn as one box, so they share the row of the one that has the items. */
+function withBoxesJoined(
+  rows: readonly TimeRow[],
+  boxes: readonly (readonly string[])[],
+): TimeRow[] {
+  const groups = Map.groupBy(rows, (row) => boxes.find((nodes) => nodes.includes(row.id)) ?? row);
+  return [...groups.values()].flatMap((parts) => {
+    const main = parts.findLast(({ children }) => children.length > 0) ?? parts.at(-1);
+    if (main === undefined || parts.length === 1) return parts;
+    return {
+      ...main,
+      bars: parts.flatMap(({ bars }) => bars),
+      durationUs: parts.reduce((sum, { durationUs }) => sum + durationUs, 0),
+      hasFailed: parts.some(({ hasFailed }) => hasFailed),
+    };
+  });
+}
+
 interface RunTimeOptions {
+  /** The nodes of each *For each*. */
+  readonly boxes?: readonly (readonly string[])[] | undefined;
   readonly nodes?: Nodes | undefined;
   /** The time before a scheduler got the run. */
   readonly queuedUs?: number | undefined;
@@ -235,7 +255,7 @@ interface RunTimeOptions {
 /** `undefined` unless the trace has a call or a wait. @param records those of one run, in order */
 export function runTimeOf(
   records: readonly EventRecord[],
-  { nodes = [], queuedUs = 0, nowAt = 0 }: RunTimeOptions = {},
+  { nodes = [], boxes = [], queuedUs = 0, nowAt = 0 }: RunTimeOptions = {},
 ): RunTime | undefined {
   const end = records.find(({ kind }) => kind === 'invocation.finished');
   const to = end?.at ?? Math.max(nowAt, records.at(-1)?.at ?? 0);
@@ -248,7 +268,7 @@ export function runTimeOf(
   ];
   const workUs = to - from - coveredUs(suspensions);
   const notableUs = workUs * NOTABLE_SHARE;
-  const calls = callRows(records, nodes, to, notableUs);
+  const calls = withBoxesJoined(callRows(records, nodes, to, notableUs), boxes);
   if (calls.length === 0) return undefined;
   const returnedAt = Math.max(...calls.flatMap(({ bars }) => bars.map((bar) => bar.to)));
   const isCommit = end?.kind === 'invocation.finished' && end.status === 'succeeded';

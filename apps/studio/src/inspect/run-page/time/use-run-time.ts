@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { isOpen, useRun } from '../../../base/backend/run-store.ts';
 import { useNowMs } from '../../../base/backend/use-now-ms.ts';
+import { boxesOf } from '../../../base/blocks/drawn-names.ts';
 import { type RunTime, runTimeOf } from './run-time.ts';
 
 const TICK_MS = 500;
@@ -19,7 +20,14 @@ export function useRunTime(run: InvocationStatus, dag: DagDetail | undefined): R
   const queuedUs = (run.queuedMs ?? 0) * 1_000;
   return useMemo(
     () =>
-      records === false ? undefined : runTimeOf(records, { queuedUs, nowAt, nodes: dag?.nodes }),
+      records === false
+        ? undefined
+        : runTimeOf(records, {
+            queuedUs,
+            nowAt,
+            nodes: dag?.nodes,
+            boxes: dag && boxesOf(dag).map(({ nodes }) => nodes),
+          }),
     [records, queuedUs, nowAt, dag],
   );
 }

@@ -37,6 +37,7 @@ export async function playRow(form: FormOf<'row'>, scope: Scope) {
       item,
       deadlineMs,
       endsInTime: hasActed,
+      hasLastingKeys: claim !== undefined && isActing(step),
       cloud: { ...cloud, invocation },
     };
     try {

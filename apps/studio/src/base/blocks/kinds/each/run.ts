@@ -137,12 +137,12 @@ function withDistinctIds(items: readonly KeyedItem[]): KeyedItem[] {
 async function claimNew(onlyNew: OnlyNew, passed: readonly KeyedItem[], { cloud }: Scope) {
   const { prefix, atMost, thenStop } = onlyNew;
   const ids = [...new Set(passed.map(({ id }) => id))];
-  const [remembered, unfinished] = [new Set<string>(), new Set<string>()];
+  const remembered = new Set<string>();
   for (let start = 0; start < ids.length; start += 10_000) {
     const batch = ids.slice(start, start + 10_000);
     const values: unknown[] = Object(await cloud.get(batch.map((id) => prefix + id)));
     for (const [at, id] of batch.entries())
-      if (values[at] !== undefined) (doneIn(values[at]) ? unfinished : remembered).add(id);
+      if (values[at] !== undefined && doneIn(values[at]) === undefined) remembered.add(id);
   }
   const hasMore = ids.length - remembered.size > atMost;
   if (hasMore) failUnlessStopping(onlyNew, 'new items');
@@ -150,17 +150,25 @@ async function claimNew(onlyNew: OnlyNew, passed: readonly KeyedItem[], { cloud 
   for (const { id, item } of passed) {
     const claim = prefix + id;
     if (!remembered.has(id) && items.length === atMost) continue;
-    let [isMine, done]: [boolean, Done | undefined] = [false, undefined];
-    if (unfinished.delete(id))
-      await cloud.update(claim, (value) => {
-        done = doneIn(value);
-        isMine = value === undefined || done !== undefined;
-        return true;
-      });
-    else if (!remembered.has(id)) isMine = await cloud.putIfAbsent(claim, true);
-    if (isMine) items.push({ id, claim, item, ...(done && { done }) });
-    else notNewIds.push(id);
+    const claimed = remembered.has(id) ? undefined : await claimOne(claim, cloud);
+    if (claimed === undefined) notNewIds.push(id);
+    else items.push({ id, claim, item, ...claimed });
     remembered.add(id);
   }
   return { items, notNewIds, ...(thenStop && { hasMore }) };
+}
+
+// It gives undefined if another run has the item. Of several runs, exactly one gets it.
+async function claimOne(
+  claim: string,
+  cloud: Scope['cloud'],
+): Promise<{ done?: Done } | undefined> {
+  if (await cloud.putIfAbsent(claim, true)) return {};
+  let claimed: { done: Done } | undefined;
+  await cloud.update(claim, (value) => {
+    const done = doneIn(value);
+    claimed = done && { done };
+    return true;
+  });
+  return claimed;
 }

@@ -37,7 +37,7 @@ export const PAGE_WAYS = {
 function settingsOfPages(pages: Pages): Record<string, string> {
   const { by, items, next = [], parameter, isInBody, mayLackList, ignored = [] } = pages;
   return {
-    'Next page': isWayUnknown(pages) ? 'Not known yet' : PAGE_WAYS[by],
+    'Pages by': isWayUnknown(pages) ? 'Not known yet' : PAGE_WAYS[by],
     'Items in': `${items.join('.') || 'the body'}${mayLackList ? ', which may be missing' : ''}`,
     ...(next.length > 0 && { 'Next from': nameOfPath(next) }),
     ...(parameter !== undefined && {

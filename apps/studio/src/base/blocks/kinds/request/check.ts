@@ -19,7 +19,7 @@ function pagesFindingsOf({ pages }: FormOfKind<'request'>): FormFinding[] {
       ] as const)
     : ([
         'The way to the next page is untested.',
-        'Press Send it while the list has two pages. A small page size in the request helps.',
+        'Press Send it while the list has a second page.',
       ] as const);
   return [{ severity: 'warning', kind: 'untested-pages', row: 'pages.by', headline }];
 }

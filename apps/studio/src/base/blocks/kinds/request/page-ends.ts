@@ -83,7 +83,7 @@ export function moreError(number: number, { path, value, kind }: Sign, read: num
   const count = kind.endsWith('Total') ? `, after ${read} items` : '';
   return new Error(
     `Page ${number} says that there is more: ${nameOfPath(path)} is ${shortText(value)}${count}. ` +
-      'But the chosen way leads to no further page. Correct “Next page”, ' +
+      'But the chosen way leads to no further page. Correct “Pages by”, ' +
       `or add ${path.join('.')} to “Not about pages”.`,
   );
 }
@@ -107,6 +107,6 @@ export function checkSilentPage(
   const mayBeFull = length >= FULL_PAGE_MIN || askedSizes.some((size) => numberOf(size) === length);
   if (!hasEnded && mayBeFull)
     throw new Error(
-      `Page 1 has ${length} items, and does not say whether there are more. Choose the way under “Next page”.`,
+      `Page 1 has ${length} items, and does not say whether there are more. Choose the way under “Pages by”.`,
     );
 }

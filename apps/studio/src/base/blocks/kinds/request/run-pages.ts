@@ -162,7 +162,7 @@ function freshItemsOf(pages: Pages, page: Page, read: readonly Page[]): unknown[
     const advice =
       pages.by === 'link'
         ? 'Check “Next from”.'
-        : `The service may not take ${pages.parameter} in this way. Check “Next page” and “Send it as”.`;
+        : `The service may not know the parameter “${pages.parameter}”. Check “Pages by” and “Send it as”.`;
     throw new Error(`Page ${read.length + 1} repeats the items of an earlier page. ${advice}`);
   }
   const known = new Set(before && textsOf(before));

@@ -1,7 +1,7 @@
 /** The block *Resume a run*. */
 import type { FormOf } from '../../../document/forms.ts';
 import type { Scope } from '../../code/scope.ts';
-import { fill, fillNeeded } from '../../code/fill.ts';
+import { fill } from '../../code/fill.ts';
 import { fillKey } from '../../code/in-key.ts';
 
 // The other run gets the answer when this one commits.
