@@ -14,7 +14,9 @@ const timeText = (ms: number | undefined): string =>
   ms === undefined ? 'the default' : durationText(ms * 1_000);
 
 function settingLines(before: DagDetail, after: DagDetail): string[] {
-  const [earlier, later] = [settingLinesOf(before), settingLinesOf(after)];
+  // The level has a line of its own.
+  const earlier = settingLinesOf({ ...before, consistency: after.consistency });
+  const later = settingLinesOf(after);
   const changed = [...new Set(earlier).symmetricDifference(new Set(later))];
   // A line is a label, and then a value as JSON or as one word.
   const labels = new Set(changed.map((line) => line.replace(/ (?:[{["].*|\S+)$/u, '')));
