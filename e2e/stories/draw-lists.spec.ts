@@ -25,6 +25,11 @@ async function startShop(api: ApiDriver) {
       orders: ORDERS.slice(start, start + 2),
       next_cursor: start + 2 < ORDERS.length ? `${start + 2}` : null,
     };
+    if (request.url?.startsWith('/linked') === true) {
+      if (page.next_cursor)
+        response.setHeader('link', `</linked?cursor=${page.next_cursor}>; rel="next"`);
+      return void response.end(JSON.stringify(page.orders));
+    }
     if (request.method === 'GET') return void response.end(JSON.stringify(page));
     void json(request).then((body) => {
       const row = body as Record<string, unknown>;
@@ -63,7 +68,18 @@ async function drawPagedRequest(studio: StudioDriver, host: string): Promise<Blo
 test('a digest has the sum and the largest order of all pages', async ({ api, page, studio }) => {
   using shop = await startShop(api);
   const block = await drawPagedRequest(studio, shop.host);
+  await expect(page.getByTestId('warning-untested-pages')).toBeVisible();
+  await block.panel.getByRole('textbox', { name: 'Send it as' }).fill('after');
+  await block.button('Send it').click();
+  await expect(block.panel).toContainText('Page 2 repeats the items of an earlier page');
+  await expectFine(page, 'a wrong way to the next page');
+  await block.panel.getByRole('textbox', { name: 'Send it as' }).fill('cursor');
+  await block.button('Send it').click();
+  await expect(block.panel).toContainText('Send it has reached a second page');
+  await expect(page.getByTestId('warning-untested-pages')).toBeHidden();
   await expectFine(page, 'the pages of a request');
+  await studio.unfold('more');
+  await expectFine(page, 'the rare settings of a request');
   await block.add('HTTP request');
   await block.type('URL', `${shop.host}/mail`);
   for (const [row, reading] of [
@@ -133,6 +149,7 @@ test('a sync sends each new order once, and shows the one that failed', async ({
     };
     await page.getByRole('link', { name: 'Open the run' }).click();
     await expect(page.getByTestId('box-items')).toContainText('Failed at post-rows');
+    await expect(page.getByRole('button', { name: /^Inspect each-items/u })).toHaveCount(1);
     await expectDrawn('the page of a run with a box');
     await page.getByRole('link', { name: 'Step through this run' }).click();
     await expect(page.getByTestId('step-sentence')).toBeVisible();
@@ -159,4 +176,59 @@ test('a sync sends each new order once, and shows the one that failed', async ({
     1048, 1049, 1051, 1052,
   ]);
   expect((await api.key('booked')).value).toBe(4);
+
+  await test.step('a box that is moved keeps its memory, and a publish that forgets it asks', async () => {
+    await studio.openDag('sync');
+    await studio.selectNode('each-items');
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await studio.press('ControlOrMeta+x');
+    await idle(page);
+    await studio.press('ControlOrMeta+v');
+    await idle(page);
+    await block.fit();
+    await studio.drag(
+      page.getByTestId('port-get-orders-result'),
+      page.getByTestId('node-each-items'),
+    );
+    // With the same prefix, it is the published DAG again.
+    await studio.expectSaved();
+    await studio.selectNode('each-items');
+    await block.panel.getByLabel('Only new items').uncheck();
+    await studio.pressPublish();
+    await expect(page.getByTestId('forgotten-items')).toContainText('forgets the 5 items');
+    await expectFine(page, 'a publish that forgets items');
+  });
+});
+
+test('the way to the next page is proposed from the headers, and a limit names its box', async ({
+  api,
+  page,
+  studio,
+}) => {
+  using shop = await startShop(api);
+  const block = new BlockDriver(page);
+  await page.setViewportSize({ width: 1_440, height: 900 });
+  await studio.open();
+  await studio.startEmpty();
+  await block.add('HTTP request');
+  await block.choose('Method', 'GET');
+  await block.type('URL', `${shop.host}/linked`);
+  await block.button('Send it').click();
+  await idle(page);
+  await block.panel.getByLabel('Read all pages').check();
+  await expect(block.panel.getByRole('textbox', { name: 'Next from' })).toHaveValue('header:link');
+  await block.add('For each');
+  await block.panel.getByLabel('Only new items').check();
+  await block.panel.getByLabel('At most this many new items').fill('3');
+  await block.add('Put a key');
+  await expect(page.getByTestId('example-headline')).toContainText('value is missing');
+  await block.type('Key', 'last');
+  await block.fit();
+  await page.getByTestId('output-each-items-Some failed').click();
+  await block.publish('linked');
+  await studio.run();
+  await expect(page.getByTestId('provenance')).toContainText(
+    'each-items failed: There are more new items than the limit of 3',
+  );
+  await expectFine(page, 'a box over its limit');
 });

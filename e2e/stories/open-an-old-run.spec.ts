@@ -123,9 +123,11 @@ spaceTest(
         await studio.expectNodes('increment');
         await studio.openDag(`composition?run=${own}`);
         await studio.expectNodes('increment');
+        await expect(page).not.toHaveURL(/run=/u);
         await studio.save();
         await studio.expectSaved();
-        await page.getByRole('link', { name: '1 version behind: show changes' }).click();
+        await studio.openRun(own);
+        await page.getByRole('button', { name: '1 version behind: show changes' }).click();
         await expect(page.getByTestId('change-square')).toContainText('removed');
       },
     );

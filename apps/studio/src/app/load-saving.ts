@@ -2,7 +2,7 @@
 import type { Backend } from '../base/backend/backend.ts';
 
 export const loadEditorDraft = () => import('../author/saving/editor-draft.ts');
-export const loadPublishing = () => import('../author/saving/publish.ts');
+export const loadPublishing = () => import('../author/library/publish-open.ts');
 
 export const leadsToFault = async (backend: Backend): Promise<boolean> =>
   (await import('./lead-to-fault.ts')).leadToFault(backend);

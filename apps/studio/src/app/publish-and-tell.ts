@@ -1,7 +1,7 @@
 /** Publishes the draft and says so. A new endpoint's address is in the start's panel, which opens. */
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { hasEditorDraft } from '../author/saving/editor-draft.ts';
-import { publishOpen } from '../author/saving/publish.ts';
+import { publishOpen } from '../author/library/publish-open.ts';
 import type { Backend } from '../base/backend/backend.ts';
 import { START } from '../base/blocks/drawing.ts';
 import { documentStore, getDocument } from '../base/document/document-store.ts';

@@ -16,7 +16,7 @@ import drawn from '../author/library/testkit/recorded-dags.json' with { type: 'j
 import { OLDER_SOURCES } from '../author/library/testkit/recorded-blocks.ts';
 import { startRecordingService } from '../author/library/testkit/recording-service.ts';
 import { hasEditorDraft } from '../author/saving/editor-draft.ts';
-import { publishOpen } from '../author/saving/publish.ts';
+import { publishOpen } from '../author/library/publish-open.ts';
 import { questionStore } from '../author/saving/question-store.ts';
 import { fakeBackend } from '../base/backend/testkit/fake-backend.ts';
 import { startRealServer } from '../base/backend/testkit/real-server.ts';

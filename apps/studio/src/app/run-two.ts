@@ -16,7 +16,10 @@ import { twoRunsStore } from './two-runs-store.ts';
 import { firstOfTwo, hasRestarted, twoRunsNoteOf } from './two-runs-text.ts';
 
 export interface TwoRuns {
-  /** The run to show: the one that has lost an update, failed, put a new key or started again, or else the later one. */
+  /**
+   * The run to show: the one that has lost an update, failed, put a new key or started again, or else the
+   * later one.
+   */
   readonly invocation: InvocationId;
   /** Set if an update of this key was lost, or the two have write skew on it. */
   readonly key?: Key;

@@ -25,9 +25,8 @@ export function blockCallTest(
 const returnedError = z.object({ name: z.string(), message: z.string() });
 
 /**
- * The error of an item of a *For each* that has failed after one of its requests took effect. Its call returns
- * the error, so that what it has done is committed.
- * @param result the beginning of that call's result
+ * The error of an item of a *For each* that has failed after one of its requests took effect. Its call
+ * returns the error, so that what it has done is committed. @param result the beginning of that call's result
  */
 export function returnedErrorOf(result = ''): z.infer<typeof returnedError> | undefined {
   const parsed = parseJsonText(/^\{"error":(\{.*?\}),"done":/u.exec(result)?.[1] ?? '');

@@ -29,7 +29,9 @@ export const versionList = z.object({
 });
 export type VersionList = z.infer<typeof versionList>;
 
-/** Each change of a DAG's drawing, of its functions or of its triggers. What was saved together is one entry. */
+/**
+ * Each change of a DAG's drawing, of its functions or of its triggers. What was saved together is one entry.
+ */
 export const publishList = versionList.extend({
   /** Newest first. `runs` counts all runs of the DAG's version. */
   versions: z.array(

@@ -1,6 +1,6 @@
 /**
- * Reads the publishes of a DAG from the archives of its versions, its functions and its triggers. So every way
- * of saving is listed. What one batch has saved has one nonce, and is one publish.
+ * Reads the publishes of a DAG from the archives of its versions, its functions and its triggers. So every
+ * way of saving is listed. What one batch has saved has one nonce, and is one publish.
  */
 import type { Dag, FunctionDefinition } from '@stormglass/core';
 import { idOf, referenceTo } from '../catalog/definitions.ts';

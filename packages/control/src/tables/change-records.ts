@@ -84,7 +84,10 @@ const indexes = z
   .array(z.object({ name: z.string(), prefix: z.string(), fields: z.array(z.string()).readonly() }))
   .readonly();
 
-/** The changes of one DAG's triggers, oldest first. Each has what it replaced, as the archive of versions does. */
+/**
+ * The changes of one DAG's triggers, oldest first. Each has what it replaced, as the archive of versions
+ * does.
+ */
 export const triggerChanges = z.array(
   z.object({
     name: z.string(),

@@ -1,4 +1,6 @@
-/** Keeps what the triggers of each DAG were before they changed, so that a publish can be shown and restored. */
+/**
+ * Keeps what the triggers of each DAG were before they changed, so that a publish can be shown and restored.
+ */
 import { ignoreRefusal } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
 import { RECORDS } from '../tables/all-tables.ts';

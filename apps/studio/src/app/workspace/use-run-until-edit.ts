@@ -1,4 +1,7 @@
-/** A run stays on the canvas only while that shows the drawing and the code that ran. Then the example is back. */
+/**
+ * A run stays on the canvas only while that shows the drawing and the code that ran. Then the example is
+ * back.
+ */
 import { getProgram } from '@stormglass/client';
 import type { InvocationProgram, InvocationStatus } from '@stormglass/contract';
 import { useEffect, useState } from 'react';

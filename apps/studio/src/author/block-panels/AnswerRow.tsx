@@ -17,7 +17,7 @@ import {
   type SentRequest,
 } from '../../base/blocks/preview.ts';
 import { useCardFields } from '../slots/card-fields.ts';
-import { noteSentPage } from './kinds/first-pages.ts';
+import { noteSentPage } from './first-pages.ts';
 import { sendExample } from './send-example.ts';
 import styles from './BlockPanels.module.css';
 

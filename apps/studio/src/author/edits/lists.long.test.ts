@@ -293,6 +293,16 @@ test('an item is not charged again after its mail has run out of time', async ()
   expect([sentTo('/charge'), sentTo('/mail')]).toEqual([[1], ['ch1', 'ch1']]);
 });
 
+test.each([
+  [{}, 1],
+  [{ follows302: true }, 0],
+])('with %j, a 302 after a POST fails %i items', async (rule, failed) => {
+  pageOf = () => ({ body: withIds(1) });
+  statusOf = () => ({ status: 302, location: '/login', body: {} });
+  const { result } = await run(await publish(drawBox({}, { ...POST, ...rule })));
+  expect(result).toMatchObject({ failed });
+});
+
 test('after a 429, the pages continue at the one that was refused', async () => {
   const asked: number[] = [];
   const { result } = await readPages(CURSOR, (page) => {

@@ -20,8 +20,7 @@ import {
 } from '../../base/document/forms.ts';
 import { holds, sidesOf } from '../../base/blocks/code/conditions.ts';
 import { refusalIn } from '../../base/blocks/code/refusals.ts';
-import type { FormCloud, Scope } from '../../base/blocks/code/scope.ts';
-import type { Sender } from '../../base/blocks/code/send.ts';
+import type { FormCloud, Scope, Sender } from '../../base/blocks/code/scope.ts';
 import {
   type PreviewOperation,
   hasUnknown,

@@ -81,7 +81,7 @@ test('a start day names its zone, and is warned of if the schedule has another',
   const drawer = new Drawer();
   const day = { $run: 'day', zone: 'Pacific/Auckland' } as const;
   drawer.add('keep', { block: 'put', key: { $text: ['report:', day] }, value: 1 });
-  const { program, document } = drawer.sketch;
+  const { program } = drawer.sketch;
   expect(chipNameOf(day, program).name).toBe('start day in Auckland');
   expect(chipNameOf({ $run: 'day' }, program).name).toBe('start day in UTC');
   expect(warningOf(drawer, 'day-zone')).toBeUndefined();

@@ -1,4 +1,6 @@
-/** Finds the items that *Only new items* has sent, and would forget if one version of a DAG replaced another. */
+/**
+ * Finds the items that *Only new items* has sent, and would forget if one version of a DAG replaced another.
+ */
 import { type ApiResult, countKeys } from '@stormglass/client';
 import { canonicalJson } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';

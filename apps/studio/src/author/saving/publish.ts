@@ -49,7 +49,6 @@ import { unlessAsking } from './serialize.ts';
 import { reloadQueries } from '../../base/backend/queries.ts';
 import { withoutTriggerChanges } from '../../base/document/undo-history.ts';
 import { loadForgottenItems } from './forgotten-items.ts';
-import { updateLossyBlocks } from '../library/update-blocks.ts';
 import { ownNameCommands, triggerFieldsOf, unseenChangeOf } from './trigger-changes.ts';
 import { blockSourcesOf } from '../../base/blocks/use-block-functions.ts';
 import { blockChangesOf } from '../../base/diff/block-changes.ts';
@@ -189,8 +188,8 @@ async function confirmAndSend(
   ]);
   if (!triggers.ok) return triggers.problem;
   const changed = parts.dag?.document.triggers ?? [];
-  const published = parts.dag?.etag === undefined ? undefined : parts.dag.name;
-  const renames = ownNameCommands(published, changed, triggers.value);
+  const publishedName = parts.dag?.etag === undefined ? undefined : parts.dag.name;
+  const renames = ownNameCommands(publishedName, changed, triggers.value);
   if (renames.length > 0) {
     if (getDocument() !== parts.dag?.document) return 'ended';
     performGesture('Give the trigger a free name', ...renames);
@@ -261,9 +260,12 @@ async function confirmAndSend(
   return 'ended';
 }
 
-async function attempt(backend: Backend, only: FunctionName | undefined): Promise<Outcome> {
+/** Changes the draft before each attempt. Resolves to the problem if it cannot be published. */
+type Prepare = () => Promise<Problem | undefined>;
+
+async function attempt(backend: Backend, only?: FunctionName, prepare?: Prepare): Promise<Outcome> {
   await catchUp(backend);
-  const refusal = only === undefined ? await updateLossyBlocks(backend) : undefined;
+  const refusal = await prepare?.();
   if (refusal !== undefined) return refusal;
   const functions = await checkDrafts(backend, only);
   if (functions === undefined) return 'ended';
@@ -283,18 +285,22 @@ async function attempt(backend: Backend, only: FunctionName | undefined): Promis
 }
 
 /** After a 412 the next attempt shows what the other person has published, and asks again. */
-async function untilEnded(backend: Backend, only?: FunctionName): Promise<Problem | undefined> {
-  const outcome = await attempt(backend, only);
-  if (outcome === 'changed-meanwhile') return untilEnded(backend, only);
+async function untilEnded(
+  backend: Backend,
+  only?: FunctionName,
+  prepare?: Prepare,
+): Promise<Problem | undefined> {
+  const outcome = await attempt(backend, only, prepare);
+  if (outcome === 'changed-meanwhile') return untilEnded(backend, only, prepare);
   return outcome === 'ended' ? undefined : outcome;
 }
 
 /** Publishes the open DAG and the functions that are shown. */
-export const publishOpen = (backend: Backend): Promise<void> =>
+export const publishPrepared = (backend: Backend, prepare: Prepare): Promise<void> =>
   unlessAsking(async () => {
     if (!hasEditorDraft(backend)) return;
     documentStore.setState({ isSaving: true, saveProblem: undefined });
-    const saveProblem = await untilEnded(backend).finally(() =>
+    const saveProblem = await untilEnded(backend, undefined, prepare).finally(() =>
       documentStore.setState({ isSaving: false }),
     );
     if (saveProblem !== undefined) documentStore.setState({ saveProblem });

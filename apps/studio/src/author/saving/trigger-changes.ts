@@ -16,9 +16,9 @@ export function triggerFieldsOf(dag: DagName | undefined, changes: readonly Trig
 }
 
 /**
- * The commands that keep a draft away from the triggers of others, which may have taken its names since it was
- * drawn. A trigger of the draft gets a free name, and the deletion of one that is no longer the DAG's is dropped.
- * @param dag `undefined` if the DAG has not been published
+ * The commands that keep a draft away from the triggers of others, which may have taken its names since it
+ * was drawn. A trigger of the draft gets a free name, and the deletion of one that is no longer the DAG's is
+ * dropped. @param dag `undefined` if the DAG has not been published
  */
 export function ownNameCommands(
   dag: DagName | undefined,

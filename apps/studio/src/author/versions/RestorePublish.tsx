@@ -1,4 +1,7 @@
-/** Asks before a DAG, its functions and its triggers go back to an earlier publish, and says what that changes. */
+/**
+ * Asks before a DAG, its functions and its triggers go back to an earlier publish, and says what that
+ * changes.
+ */
 import {
   type ApiResult,
   getPublish,

@@ -3,7 +3,10 @@ import type { DagNode } from '@stormglass/core';
 import { storedFormOf } from '../document/forms.ts';
 import { outdatedCodeOf, type Program } from './program.ts';
 
-/** Their older code takes any page for the last, and counts an item as sent even if the service has refused it. */
+/**
+ * Their older code takes any page for the last, and counts an item as sent even if the service has refused
+ * it.
+ */
 export const lossyNodesOf = (program: Pick<Program, 'nodes' | 'functions'>): DagNode[] =>
   program.nodes.filter((node) => {
     const form = storedFormOf(node);

@@ -26,7 +26,9 @@ function partsCommands({ nodes }: DagDocument, node: DagNode, form: StoredForm):
   return [formCommand(node, { ...form, block: 'parts', names: [...new Set(headers)].toSorted() })];
 }
 
-/** A function cannot read the options of its node, so the form repeats those that a request has to respect. */
+/**
+ * A function cannot read the options of its node, so the form repeats those that a request has to respect.
+ */
 function optionCommands(node: DagNode, form: StoredForm): Command[] {
   if (form.block !== 'request' && form.block !== 'row') return [];
   const { timeoutMs: timeLimitMs, retry } = node;

@@ -43,7 +43,10 @@ export interface Pages extends Limit {
   readonly next?: readonly string[] | undefined;
   /** The name under which the request carries the cursor, the offset or the page number. */
   readonly parameter?: string | undefined;
-  /** The parameter is a member of the request's body, with dots for a nested one. Otherwise it is in the query. */
+  /**
+   * The parameter is a member of the request's body, with dots for a nested one. Otherwise it is in the
+   * query.
+   */
   readonly isInBody?: true | undefined;
   /** A page without the list counts as empty. */
   readonly mayLackList?: true | undefined;
@@ -62,7 +65,9 @@ export interface OnlyNew extends Limit {
 export interface AnswerRules {
   /** A body such as `{"ok": false}` is the block's result. By default it is a failure. */
   readonly acceptsRefusals?: true | undefined;
-  /** A body fails the block if it has this text at the path, or with an empty text, if it has any value there. */
+  /**
+   * A body fails the block if it has this text at the path, or with an empty text, if it has any value there.
+   */
   readonly failsIf?: { readonly field: readonly string[]; readonly is: string } | undefined;
   /** After a 302, an unsafe request continues as a GET. By default it fails. */
   readonly follows302?: true | undefined;
@@ -113,7 +118,9 @@ export type Form =
        */
       readonly uniqueBy?: string | undefined;
       readonly onlyNew?: OnlyNew | undefined;
-      /** The prefix of `onlyNew` while that is switched off, so that switching it on again forgets nothing. */
+      /**
+       * The prefix of `onlyNew` while that is switched off, so that switching it on again forgets nothing.
+       */
       readonly lastPrefix?: string | undefined;
       /** An item's id for `onlyNew`. */
       readonly by?: FormValue | undefined;

@@ -21,7 +21,7 @@ import {
   proposePages,
   withProposedWay,
 } from '../../../base/blocks/kinds/request/propose-pages.ts';
-import { firstPageOf } from './first-pages.ts';
+import { firstPageOf } from '../first-pages.ts';
 
 const WAYS = (
   [

@@ -1,7 +1,6 @@
 /** All that a block with a form works with. */
 import type { FormOf, StoredForm } from '../../document/forms.ts';
 import type { Cloud } from './block-cloud.ts';
-import type { Sender } from './send.ts';
 
 export interface FoundRow {
   readonly key: string;
@@ -49,6 +48,19 @@ export interface FormCloud extends Cloud {
   ) => Promise<void>;
 }
 
+export type Sender = (
+  url: string,
+  request: {
+    method: string;
+    headers: Headers;
+    body: BodyInit | null;
+    stopAt302: boolean;
+    judgeBody: boolean;
+    once: boolean;
+    signal: AbortSignal | null;
+  },
+) => Promise<Response>;
+
 export interface Scope {
   readonly cloud: FormCloud;
   /** The editor's example has one that sends nothing. */
@@ -63,7 +75,9 @@ export interface Scope {
   readonly deadlineMs?: number | undefined;
   /** A request fails shortly before the deadline, so that the call can still return what it has done. */
   readonly endsInTime?: boolean;
-  /** Its idempotency keys are the same in every run, so the server keeps a response until a run commits it. */
+  /**
+   * Its idempotency keys are the same in every run, so the server keeps a response until a run commits it.
+   */
   readonly hasLastingKeys?: boolean;
 }
 

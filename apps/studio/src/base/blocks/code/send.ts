@@ -4,20 +4,7 @@ import type { AnswerRules } from '../../document/forms.ts';
 import { parseWithLongIds } from './long-ids.ts';
 import { awaitPause, beginPause } from './pauses.ts';
 import { refusalIn } from './refusals.ts';
-import type { Scope } from './scope.ts';
-
-export type Sender = (
-  url: string,
-  request: {
-    method: string;
-    headers: Headers;
-    body: BodyInit | null;
-    stopAt302: boolean;
-    judgeBody: boolean;
-    once: boolean;
-    signal: AbortSignal | null;
-  },
-) => Promise<Response>;
+import type { Scope, Sender } from './scope.ts';
 
 export interface FilledRequest {
   readonly url: string;

@@ -2,7 +2,7 @@
 import type { Draft } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { discard } from '../../../author/saving/editor-draft.ts';
-import { publishOpen } from '../../../author/saving/publish.ts';
+import { publishOpen } from '../../../author/library/publish-open.ts';
 import { dagAddress } from '../../../base/address/addresses.ts';
 import { changeQuery } from '../../../base/address/use-address-query.ts';
 import { useBackend } from '../../../base/backend/backend.ts';

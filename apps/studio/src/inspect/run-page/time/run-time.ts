@@ -224,7 +224,9 @@ function queueBars(records: readonly EventRecord[], queuedUs: number): Bar[] {
   return bars;
 }
 
-/** The three nodes of a *For each* were drawn as one box, so they share the row of the one that has the items. */
+/**
+ * The three nodes of a *For each* were drawn as one box, so they share the row of the one that has the items.
+ */
 function withBoxesJoined(
   rows: readonly TimeRow[],
   boxes: readonly (readonly string[])[],

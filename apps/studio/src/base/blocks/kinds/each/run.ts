@@ -14,7 +14,7 @@ export interface KeyedItem {
   readonly item: unknown;
   /** With *Only new items*, the key that remembers it. */
   readonly claim?: string;
-  /** What an earlier run has done for it before it failed. */
+  /** The steps that took effect in an earlier run, before the item failed. */
   readonly done?: Done;
 }
 

@@ -27,8 +27,11 @@ const SIGN_NAMES = {
   isDone: /\b(?:done|last|complete)$/u,
   next: /\b(?:next|nextlink|continuation|continue|last evaluated)\b/u,
   pageTotal: /\b(?:total ?pages|pages|last page|page count|pages count)$/u,
-  itemTotal:
-    /\b(?:total|nb hits|total (?:items|results|size|entries|elements|records|hits|value))$|(?:^|\b(?:total|meta|odata|pagination|paging|info) )count$/u,
+  itemTotal: new RegExp(
+    '\\b(?:total|nb hits|total (?:items|results|size|entries|elements|records|hits|value))$' +
+      '|(?:^|\\b(?:total|meta|odata|pagination|paging|info) )count$',
+    'u',
+  ),
   // Many services send such a position on their last page too.
   cursor:
     /(?<!start |current )\b(?:cursor|after|marker|bookmark|page token|pagination token|scroll id|offset)$/u,

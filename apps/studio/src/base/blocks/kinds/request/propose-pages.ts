@@ -83,7 +83,9 @@ export function proposePages(request: Request, page?: FirstPage, chosen?: Pages[
     2 * Number(isNoPosition(value)) + Number(kind !== 'next');
   const pointers = signs
     .filter(({ kind, value }) => (kind === 'next' || kind === 'cursor') && !isRecord(value))
-    .filter(({ value, path }) => typeof value !== 'boolean' && !/^rel/u.test(path.at(-1) ?? ''))
+    .filter(
+      ({ value, path }) => typeof value !== 'boolean' && !(path.at(-1) ?? '').startsWith('rel'),
+    )
     .toSorted((a, b) => rankOf(a) - rankOf(b));
   const isFilled = pointers.some(({ value }) => !isNoPosition(value));
   const usable = pointers.filter(({ value }) => !isFilled || !isNoPosition(value));

@@ -224,7 +224,10 @@ export const PAGED_SERVICES: readonly PagedService[] = [
     serve: by('after', ({ list, link, start }) => ({
       body: {
         data: list,
-        paging: list.length > 0 ? { cursors: { before: `c${start}`, after: `c${start + SIZE}` }, next: link } : {},
+        paging:
+          list.length > 0
+            ? { cursors: { before: `c${start}`, after: `c${start + SIZE}` }, next: link }
+            : {},
       },
     })),
   },

@@ -1,4 +1,4 @@
-/** Gives today's code to the blocks that must not be published with their older code. */
+/** Publishes the open DAG, after giving today's code to the blocks whose older code can miss items. */
 import type { Problem } from '@stormglass/contract';
 import { functionsCalledBy } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
@@ -8,9 +8,10 @@ import { documentStore, getDocument, performGesture } from '../../base/document/
 import { functionStoreOf, loadSource } from '../../base/document/function-store.ts';
 import { outdatedBlocksOf, updateCodeCommands } from '../drawing/code-updates.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
+import { publishPrepared } from '../saving/publish.ts';
 
 /** Changes the open draft. Resolves to the problem if that is not possible. */
-export async function updateLossyBlocks(backend: Backend): Promise<Problem | undefined> {
+async function updateLossyBlocks(backend: Backend): Promise<Problem | undefined> {
   const { name } = documentStore.getState();
   const { functions, details } = functionStoreOf(backend).getState();
   const unloaded = functionsCalledBy(getDocument()).filter(
@@ -39,3 +40,6 @@ export async function updateLossyBlocks(backend: Backend): Promise<Problem | und
     );
   return undefined;
 }
+
+export const publishOpen = (backend: Backend): Promise<void> =>
+  publishPrepared(backend, () => updateLossyBlocks(backend));

@@ -1,6 +1,6 @@
 /** The first page of a request that reads all pages, as far as this tab knows it. */
-import { documentStore } from '../../../base/document/document-store.ts';
-import type { FirstPage } from '../../../base/blocks/kinds/request/propose-pages.ts';
+import { documentStore } from '../../base/document/document-store.ts';
+import type { FirstPage } from '../../base/blocks/kinds/request/propose-pages.ts';
 
 /** The example keeps only the body of an answer. These are the headers of the last one that *Send it* got. */
 let lastSent:
