@@ -32,6 +32,7 @@ import { type CodeOptions, FolderCode } from './folder-code.ts';
 import { type MockFetch, mockOutbound, reportAssertion } from './mock-outbound.ts';
 import { type RunOptions, submitRun, type Values } from './submit-run.ts';
 import { TestEndpoints } from './test-endpoints.ts';
+import { writtenPrefixesOf } from '@stormglass/functions/writes';
 
 // A test may replace the global one.
 const { setImmediate } = globalThis;
@@ -308,6 +309,7 @@ async function start(folder: string, options: TestFolderOptions, clock: TestCloc
     clock,
     host,
     random: systemRandom(),
+    writtenPrefixesOf,
     readable,
     onEvent,
   });

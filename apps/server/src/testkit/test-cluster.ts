@@ -30,6 +30,7 @@ import { createLogWithImages } from '../adapters/cluster/cluster-image.ts';
 import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
 import { warmUp } from '../adapters/worker/warm-up.ts';
 import { UseTotals } from '@stormglass/node';
+import { writtenPrefixesOf } from '@stormglass/functions/writes';
 
 // As a real worker does. Otherwise a process's first call compiles the host within its own time limit, which
 // in a space is two seconds.
@@ -146,6 +147,7 @@ export async function startTestCluster({
     clock,
     timers: nodeTimers,
     random: systemRandom(),
+    writtenPrefixesOf,
     transport,
     events,
     processPauseUs,

@@ -24,6 +24,16 @@ export const invocationStarted = z.object({
   cause: z.string().optional(),
   /** Nodes of the previous attempt whose result or restart request had reached the scheduler. */
   heardFrom: z.array(z.string()).optional(),
+  /** Set if the run waited for locks before this attempt. */
+  lock: z
+    .object({
+      /** The contended key, or the prefix of a contended range. */
+      key: z.string(),
+      waitedUs: z.number(),
+      /** The runs that queue for the key do not write it, so they could read it with `{ shared: true }`. */
+      isOnlyRead: z.boolean().optional(),
+    })
+    .optional(),
   /** The request's header of W3C Trace Context. */
   traceparent: z.string().optional(),
 });

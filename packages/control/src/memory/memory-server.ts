@@ -48,6 +48,7 @@ export interface MemoryServerOptions {
   readonly clock: MemoryClock;
   readonly host: FunctionHost;
   readonly random: Random;
+  readonly writtenPrefixesOf?: Ports['writtenPrefixesOf'];
   readonly readable?: ReadableSecrets;
   readonly onEvent?: (event: RuntimeEvent) => void;
   /** Default 1. */
@@ -101,6 +102,7 @@ export async function startMemoryCluster(options: MemoryServerOptions): Promise<
     clock: { nowUs: clock.nowUs, wallMs: clock.nowMs },
     timers: clock,
     random,
+    writtenPrefixesOf: options.writtenPrefixesOf,
     transport,
     events: { emit, isListening: () => true },
   };

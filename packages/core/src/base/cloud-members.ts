@@ -36,9 +36,9 @@ interface RequestTraits {
 
 export const cloudMembers = {
   get: {
-    type: '(key: string): Promise<Value | undefined>\n(keys: string[]): Promise<(Value | undefined)[]>',
+    type: '(key: string, options?: { shared?: boolean }): Promise<Value | undefined>\n(keys: string[], options?: { shared?: boolean }): Promise<(Value | undefined)[]>',
     description:
-      'The value at this session’s consistency level, or undefined when absent. A list of keys is read in one round trip.',
+      'The value at this session’s consistency level, or undefined when absent. A list of keys is read in one round trip. With shared, the run promises not to write the key, so runs that read it before a request do not wait for each other.',
     example: "await cloud.get(['price:tea', 'price:milk'])",
     request: { hasEffect: false, isMail: false, step: 'get', verb: 'reads' },
   },
@@ -292,3 +292,7 @@ export const cloudRequests = Object.values(requestingMembers).flatMap((member) =
 );
 
 export const isMethod = ({ type }: CloudMember): boolean => type.startsWith('(');
+
+/** The error of a write that breaks the promise of `cloud.get(key, { shared: true })`. */
+export const writeOfSharedKey = (key: string): string =>
+  `The run has read ${JSON.stringify(key)} with the option shared, so it cannot write that key. Read it without that option.`;

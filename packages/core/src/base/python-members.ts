@@ -21,9 +21,9 @@ export interface PythonMember {
 export const pythonCloudMembers = {
   get: {
     name: 'get',
-    type: '(key: str, default: Any = None) -> Any\n(key: list[str], default: Any = None) -> list[Any]',
+    type: '(key: str, default: Any = None, *, shared: bool = False) -> Any\n(key: list[str], default: Any = None, *, shared: bool = False) -> list[Any]',
     description:
-      'The value at this session’s consistency level, or the default when absent. A list of keys is read in one round trip.',
+      'The value at this session’s consistency level, or the default when absent. A list of keys is read in one round trip. With shared, the run promises not to write the key, so runs that read it before a request do not wait for each other.',
     example: 'cloud.get(["price:tea", "price:milk"], 0)',
   },
   siblings: {

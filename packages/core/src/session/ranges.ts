@@ -7,8 +7,8 @@
  */
 import type { Key, StorageId } from '../base/ids.ts';
 import { localName, qualify, type SpaceId, spaceOf } from '../base/space.ts';
-import { covers, type VectorClock } from '../clock/vector-clock.ts';
-import { entriesToJoin, joinEntries, writableMap } from '../collections/grown-map.ts';
+import { clocksEqual, covers, joinClocks, type VectorClock } from '../clock/vector-clock.ts';
+import { entriesToJoin, writableMap } from '../collections/grown-map.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
 import type { KeyIndex } from '../query/key-index.ts';
 import { isInRange, type PositionRange } from '../query/position.ts';
@@ -25,6 +25,9 @@ const NAME_PREFIX = qualify('?', '');
 
 const textOf = ({ space, index, prefix, from, before }: ReadRange): string =>
   JSON.stringify([space, index.id, index.prefix, prefix, from, before, ...index.fields]);
+
+/** Marks the entry for the latest version of a range that was read more than once. JSON ignores it. */
+const LATEST = ' ';
 
 function parsed(text: string): unknown {
   try {
@@ -86,21 +89,36 @@ function earlier(a: VectorClock, b: VectorClock): VectorClock {
   return both.size === a.size && covers(both, a) ? a : both;
 }
 
-/** Records that the commit must fail if another run changes the range after this version. */
+/**
+ * Records that the commit must fail if another run changes the range after this version. If the range was read
+ * before in another version, both are kept, because a read-only run may be validated in the past.
+ */
 export function recordRange(session: Session, range: ReadRange, version: VectorClock): Session {
   const { ranges = new Map<string, VectorClock>() } = session;
   const text = textOf(range);
   const before = ranges.get(text);
-  const kept = before === undefined ? version : earlier(before, version);
-  return kept === before
-    ? session
-    : { ...session, ranges: writableMap(ranges, false).set(text, kept) };
+  if (before !== undefined && clocksEqual(before, version)) return session;
+  const next = writableMap(ranges, false);
+  const latest = joinClocks(ranges.get(text + LATEST) ?? before ?? version, version);
+  if (before !== undefined) next.set(text + LATEST, latest);
+  return { ...session, ranges: next.set(text, earlier(before ?? version, version)) };
 }
 
 /** The `ranges` of two merged sessions, as fields to spread over the first. */
 export function rangesOfEither(a: Session, b: Session): Pick<Session, 'ranges'> {
   if (b.ranges === undefined) return {};
-  return { ranges: a.ranges ? joinEntries(a.ranges, b.ranges, earlier) : b.ranges };
+  if (a.ranges === undefined || a.ranges === b.ranges) return { ranges: b.ranges };
+  const ranges = new Map(a.ranges);
+  for (const [text, version] of b.ranges) {
+    const before = ranges.get(text) ?? version;
+    const isLatest = text.endsWith(LATEST);
+    if (!isLatest && !clocksEqual(before, version)) {
+      const latest = joinClocks(before, version);
+      ranges.set(text + LATEST, joinClocks(ranges.get(text + LATEST) ?? latest, latest));
+    }
+    ranges.set(text, isLatest ? joinClocks(before, version) : earlier(before, version));
+  }
+  return { ranges };
 }
 
 /** Each node's part of the session's ranges, by its name. */

@@ -17,6 +17,7 @@ import type { Session, SessionRead } from './session.ts';
 export const settledRules: Readonly<Partial<Record<ConsistencyLevel, ReadRule>>> = {
   lww: 'lww/local',
   causal: 'causal/first-local',
+  serializable: 'causal-cut/first-local',
 };
 
 /** Whether nothing in the session bears on a read of the key. */

@@ -17,6 +17,7 @@ import {
 } from '@stormglass/simulator';
 import type { LabTime } from './lab-time.ts';
 import type { Program } from './program.ts';
+import { writtenPrefixesOf } from '@stormglass/functions/writes';
 
 /** Leases outlast every play, because timers that stand still could not renew them. */
 const PACE: RegistrationPace = { intervalMs: 1_000, leaseMs: 24 * 60 * 60 * 1_000 };
@@ -46,7 +47,12 @@ export class LabCluster extends SimCluster {
       random: seededRandom(LAB_ADDRESS),
       ring: program.ring,
       log: { sinkOf: () => events },
-      steering: { ...options, ...replicaSteering(program.workers), clientName: 'api' },
+      steering: {
+        ...options,
+        ...replicaSteering(program.workers),
+        clientName: 'api',
+        writtenPrefixesOf,
+      },
       scenario: {
         ...FAULT_FREE_SCENARIO,
         ...FIXED_DELAYS,

@@ -57,6 +57,7 @@ export class CallGuard {
                   listener.request(request, reply, line);
                 }
               : listener.request,
+          repeatable: listener.repeatable,
           log: listener.log,
           // Measured here because `start` may return early: a call started inside another is queued.
           finished: (outcome) => {

@@ -634,9 +634,7 @@ export class CallRunner {
       status: 'failed',
       failure: localFailure(local.space, named),
       isCatchable:
-        !isRunOver &&
-        (call?.nesting !== undefined || local.lockedKeys === undefined) &&
-        isCatchable(failure),
+        !isRunOver && (call?.nesting !== undefined || !local.isFinal) && isCatchable(failure),
     };
   }
 

@@ -401,7 +401,7 @@ export class NodeRunner {
         ...(outcomes && { outcomes }),
         ...(caught && { caught }),
         ...(left < NESTED_CALLS_TRACED_MAX && { traceRoom: left }),
-        ...(executor !== self && local.clocks.field),
+        ...(executor !== self && local.knowledge),
       });
       time &&= withoutWork(time);
       nodeTimes = undefined;
@@ -474,7 +474,7 @@ function caughtBy(triggers: Triggers, runs: boolean): CaughtFailures | undefined
   return all;
 }
 
-/** For a read-only session the scheduler needs only the token, which is much smaller to send. */
+/** For a read-only session the scheduler needs only the token and the versions to validate. */
 function summaryOf(
   session: Session,
   { start: { clusterStart } }: LocalAttempt,
@@ -498,10 +498,16 @@ function summaryOf(
     reads.size > 0 &&
     commitsAfter === undefined;
   const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;
-  if (clusterStart === undefined || !hasOnlyRead || !isShort || isValidating(session))
-    return { session };
+  if (clusterStart === undefined || !hasOnlyRead || !isShort) return { session };
+  const isPlain = session.putSideBySide === undefined && reads.size <= KEYS_PER_TURN_MAX;
+  if (isValidating(session) && !isPlain) return { session };
+  const validated = versionsToValidate(session);
   return {
-    session: { ...emptySession(invocation, attempt, level), participants },
+    session: {
+      ...emptySession(invocation, attempt, level),
+      participants,
+      ...(validated && { validated }),
+    },
     sessionToken: encodeSessionToken(session, clusterStart),
   };
 }
@@ -511,9 +517,9 @@ const sessionFor = (
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
   whole: Session,
 ): Session => {
-  // Send the whole session if it has updates. Even a function without `cloud` can send a request, and the
-  // gate must see the updates that precede it.
-  if (whole.causalContext.size === 0 || whole.writtenBy !== undefined) return whole;
+  // Send the whole session if it is validated. Even a function without `cloud` can send a request, and the
+  // gate must see the reads and updates that precede it.
+  if (whole.causalContext.size === 0 || isValidating(whole)) return whole;
   const keys = local.keysReadAfter(from, to);
   return keys === undefined ? whole : sessionForKeys(whole, keys, from);
 };

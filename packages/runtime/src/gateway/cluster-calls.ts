@@ -12,6 +12,7 @@ import {
   type MachineId,
   MAIN_SPACE,
   must,
+  nodeOfRange,
   qualify,
   type SpaceId,
   spaceOf,
@@ -142,6 +143,7 @@ export class ClusterCalls {
       idempotency: this.idempotency,
       get: (key) => this.get(key),
       recall: (key) => this.recall(key),
+      lock: (key, holder, ranges) => this.#lock(key, holder, ranges),
       store: (owned, message) =>
         this.#write(this.#ownerOf(owned), {
           ...message,
@@ -560,6 +562,22 @@ export class ClusterCalls {
 
   envelope(): { readonly request: number; readonly from: Address } {
     return { request: this.#requests.nextNumber(), from: CLIENT };
+  }
+
+  /** Queues for locks at the key's owner. Each try renews the place in the queue. */
+  async #lock(key: Key, holder: string, ranges: readonly Key[]): Promise<() => void> {
+    const owner = this.ring.ownerOf('user', key);
+    const { request, from } = this.envelope();
+    const keys = [key, ...ranges.filter((name) => nodeOfRange(name) === owner)];
+    const to = this.#ownerOf(key);
+    await this.#requestWithRetry('storage.write-result', to, {
+      type: 'storage.lock',
+      request,
+      from,
+      invocation: holder,
+      keys,
+    });
+    return () => this.#ports.transport.send(to, { type: 'storage.unlock', lock: request, from });
   }
 
   /** Retries until the reply arrives, which may answer any of the tries. */

@@ -18,6 +18,7 @@ import {
   type InvocationId,
   isDeleted,
   type Key,
+  levelTraits,
   Limiter,
   localName,
   type MachineId,
@@ -52,6 +53,10 @@ import type {
 } from '../protocol/values/request-identity.ts';
 import { UnansweredWrites, type WriteReply } from './unanswered-writes.ts';
 import { hideExpired } from '../time/hide-expired.ts';
+import { LOST_VALIDATIONS_MAX } from '../limits.ts';
+import type { WriteCondition } from '../protocol/to-storage.ts';
+import { isConflict } from '../protocol/values/conflict.ts';
+import { WRITE_HOLDER_PREFIX } from '../protocol/values/lock-waiters.ts';
 
 /** A `null` value deletes the key. */
 export interface KeyWrite {
@@ -59,7 +64,10 @@ export interface KeyWrite {
   readonly value: EncodedValue | null;
   /** Creates a key that has no value as this lattice, instead of as a register holding `value`. */
   readonly operand?: MergeOperand | undefined;
-  /** The level of a register's write; by default `lww`. */
+  /**
+   * By default, the write waits for the key's lock and replaces all that it finds, as a serializable run does. At a
+   * weaker level it never waits, and may leave a sibling.
+   */
   readonly level?: ConsistencyLevel | undefined;
   readonly precondition?: Precondition | undefined;
   /** Makes a register's value expire, either this long after the write or at a given time. */
@@ -79,6 +87,12 @@ type Unaddressed<Type extends 'storage.merge' | 'storage.commit'> = Omit<
   'request' | 'from'
 >;
 
+/** One try at storing a write. */
+interface Turn {
+  readonly number: number;
+  readonly condition: WriteCondition | undefined;
+}
+
 export interface KeyWriterOptions {
   /** The writer id. Only earlier incarnations of `machine` may have used it before. */
   readonly writer: WriterId;
@@ -95,6 +109,8 @@ export interface KeyWriterOptions {
     owned: string,
     message: Unaddressed<'storage.merge'> | Unaddressed<'storage.commit'>,
   ) => Promise<WriteReply>;
+  /** Resolves, with the function that releases them, when the holder has the locks of the key and these ranges. */
+  readonly lock: (key: Key, holder: string, ranges: readonly Key[]) => Promise<() => void>;
 }
 
 export class KeyWriter {
@@ -110,6 +126,7 @@ export class KeyWriter {
   readonly #open = new Set<Promise<unknown>>();
   #lastCounter: number;
   #lastIdempotentWrite = 0;
+  #lastHolder = 0;
 
   constructor(options: KeyWriterOptions) {
     const { writer, machine, incarnation } = options;
@@ -131,9 +148,9 @@ export class KeyWriter {
   }
 
   write(write: KeyWrite): Promise<Result<WrittenKey>> {
-    return this.#makeAndStore(write, async (capsule) => {
+    return this.#validated(write, async (capsule, { condition }) => {
       const merged =
-        capsule === undefined ? succeed(EMPTY_CLOCK) : await this.#merge(write, capsule);
+        capsule === undefined ? succeed(EMPTY_CLOCK) : await this.#merge(write, capsule, condition);
       if (!merged.ok) return merged;
       return succeed({
         version: toVersionVector(merged.value),
@@ -155,8 +172,8 @@ export class KeyWriter {
     const written = idempotency.runOnce<Result<WrittenKey>>(identity, invocation, {
       replay: (answer) => writtenOf(answer, key, true),
       run: async () => {
-        const committed = await this.#makeAndStore(write, (capsule) =>
-          this.#commit(identity, invocation, write, capsule),
+        const committed = await this.#validated(write, (capsule, turn) =>
+          this.#commit({ identity, invocation }, write, capsule, turn),
         );
         idempotency.release(identity.key, committed.ok ? committed.value : undefined);
         if (committed.ok)
@@ -170,6 +187,41 @@ export class KeyWriter {
       },
     });
     return written.then((outcome) => (outcome.ok ? outcome.value : outcome));
+  }
+
+  /**
+   * Stores the write, and after a conflict makes it anew under the key's lock. The wait for that lock does not count
+   * as an open write, since it can last as long as a run.
+   */
+  async #validated<T>(
+    write: KeyWrite,
+    store: (capsule: Capsule | undefined, turn: Turn) => Promise<Result<T>>,
+  ): Promise<Result<T>> {
+    const { key, level = 'serializable', precondition } = write;
+    if (!levelTraits[level].validatesAll)
+      return this.#makeAndStore(write, (capsule) =>
+        store(capsule, { number: 1, condition: precondition }),
+      );
+    this.#lastHolder += 1;
+    const validatedBy = `${WRITE_HOLDER_PREFIX}${this.#name}.${this.#lastHolder}`;
+    const ranges = new Set<Key>();
+    let unlock: (() => void) | undefined;
+    for (let number = 1; ; number += 1) {
+      // Runs at weaker levels ignore the lock and could refuse the write forever, so it may then leave a sibling.
+      const isChecked = number <= LOST_VALIDATIONS_MAX;
+      const condition = {
+        ...precondition,
+        validatedBy,
+        isBlind: true,
+        ...(!isChecked && { isFinal: true }),
+      };
+      const result = await this.#makeAndStore(write, (capsule) =>
+        store(capsule, { number, condition }),
+      ).finally(unlock);
+      if (result.ok || !isConflict(result.failure)) return result;
+      for (const name of result.failure.rangeLocks ?? []) ranges.add(name);
+      unlock = await this.#options.lock(key, validatedBy, [...ranges]);
+    }
   }
 
   /**
@@ -254,10 +306,13 @@ export class KeyWriter {
 
   /** Makes the answer durable together with the write. */
   async #commit(
-    identity: RequestIdentity,
-    invocation: InvocationId,
+    {
+      identity,
+      invocation,
+    }: { readonly identity: RequestIdentity; readonly invocation: InvocationId },
     write: KeyWrite,
     capsule: Capsule | undefined,
+    { number, condition }: Turn,
   ): Promise<Result<InvocationAnswer>> {
     const { key } = write;
     const results = new Map([[ETAG_RESULT, etagOfValue(capsule)]]);
@@ -276,9 +331,9 @@ export class KeyWriter {
         type: 'storage.commit',
         invocation,
         attempt: 1,
-        ordinal: 1,
+        ordinal: number,
         writes: sent === undefined ? [] : [[key, sent]],
-        ...conditionsOf(write),
+        ...conditionsOf(key, condition),
         idempotentResult: { identity, answer },
         trace: true,
       });
@@ -289,20 +344,24 @@ export class KeyWriter {
     return reply.failure === undefined ? succeed(reply.earlier ?? answer) : fail(reply.failure);
   }
 
-  async #merge(write: KeyWrite, capsule: Capsule): Promise<Result<VectorClock>> {
+  async #merge(
+    write: KeyWrite,
+    capsule: Capsule,
+    condition: Turn['condition'],
+  ): Promise<Result<VectorClock>> {
     const { key } = write;
     const reply = await this.#unanswered.send(key, capsule, (sent) =>
       this.#options.store(key, {
         type: 'storage.merge',
         keyspace: 'user',
         writes: [[key, sent]],
-        ...conditionsOf(write),
+        ...conditionsOf(key, condition),
         trace: true,
       }),
     );
     if (reply.failure === undefined) return succeed(reply.versions[0]?.[1] ?? versionOf(capsule));
     const { failure, isRepeated } = reply;
-    if (!isRepeated) return fail(failure);
+    if (!isRepeated || isConflict(failure)) return fail(failure);
     if (write.precondition !== undefined && failure.type === 'version-conflict')
       return fail(unknownOutcome(key));
     return fail(this.#options.machine === undefined ? failure : failureOfRepeatedWrite(failure));
@@ -352,8 +411,8 @@ const unknownOutcome = (key: Key): Failure => ({
 /** The entry of a recorded answer's `results` that holds the etag. No user key is empty. */
 const ETAG_RESULT = '';
 
-const conditionsOf = ({ key, precondition }: KeyWrite) =>
-  precondition && { conditions: new Map([[key, precondition]]) };
+const conditionsOf = (key: Key, condition: Turn['condition']) =>
+  condition && { conditions: new Map([[key, condition]]) };
 
 /**
  * Decodes the recorded answer of a write. Fails if storage has dropped the answer and kept only its summary.

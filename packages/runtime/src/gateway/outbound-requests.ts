@@ -77,7 +77,8 @@ export class OutboundRequests {
   onOutbound(asked: MessageOf<'outbound'>): void {
     const { ask, request, space = MAIN_SPACE } = asked;
     // The scheduler answers lock requests itself.
-    if (this.#isClosed || ask.type === 'lock') return;
+    if (this.#isClosed || ask.type === 'lock' || ask.type === 'end-reads' || ask.type === 'reread')
+      return;
     const service = this.#service;
     const answer = (message: RoleMessage): void => {
       if (!this.#isClosed) this.#ports.transport.send(asked.from, message);

@@ -83,6 +83,8 @@ type MethodRequest = RequestsWith<{
     readonly keys: readonly Key[];
     readonly isWithPrevious?: true;
     readonly isValidated?: true;
+    /** The function promises not to write the keys, so their locks can be shared. */
+    readonly isShared?: true;
     /** Set for `cloud.expiresAt`, which is answered with the expiry time instead of the value. */
     readonly isOfExpiry?: true;
   };
@@ -113,7 +115,8 @@ type MethodRequest = RequestsWith<{
   delete: { readonly key: Key };
   merge: { readonly key: Key; readonly operand: MergeOperand };
   flush: unknown;
-  commit: unknown;
+  /** `isForResponse` marks the commit that the platform makes before an early response. */
+  commit: { readonly isForResponse?: true };
   /** Answered as `values` with the result, as `threw`, or as `refused` with a failure of the platform. */
   invoke: { readonly name: string; readonly values: ReadonlyMap<string, EncodedValue> };
   /** Answered as `values` with the id of the new run. `at` has not been validated yet. */

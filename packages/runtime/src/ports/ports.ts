@@ -6,6 +6,7 @@ import type { EventSink } from './event-sink.ts';
 import type { Random } from './random.ts';
 import type { Timers } from './timers.ts';
 import type { Transport } from './transport.ts';
+import { type DagNode, type FunctionDefinition } from '@stormglass/core';
 
 export interface Ports {
   readonly clock: Clock;
@@ -22,4 +23,11 @@ export interface Ports {
    * The protocol version that the cluster's machines currently use, for `speaks`. Absent on a single server.
    */
   readonly clusterProtocol?: (() => number) | undefined;
+  /**
+   * Proves from a function's code which keys a node may write: those that begin with one of the prefixes. Where
+   * nothing can be proved, that is the empty prefix. If this port is absent, any function may write any key.
+   */
+  readonly writtenPrefixesOf?:
+    | ((definition: FunctionDefinition, node: DagNode) => readonly string[])
+    | undefined;
 }

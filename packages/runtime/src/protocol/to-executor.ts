@@ -3,7 +3,7 @@
  */
 import * as z from 'zod';
 import { dagEdge, dagNode } from '@stormglass/contract';
-import { capsuleOrAbsent, vectorClock } from './values/capsule.ts';
+import { capsuleOrAbsent, dependencies, vectorClock } from './values/capsule.ts';
 import { caughtFailures } from './values/caught-failures.ts';
 import { functionDefinition, schedule } from './values/dag.ts';
 import { earlyValues } from './values/early-values.ts';
@@ -40,6 +40,9 @@ export type Argument = z.infer<typeof argument>;
 /** Node → parameter → argument. */
 export const argumentMap = z.map(z.string(), z.map(z.string(), argument));
 export type ArgumentMap = z.infer<typeof argumentMap>;
+
+/** The keys that the attempt's calls have read with `{ shared: true }`, as far as the sender knows. */
+const sharedKeys = z.array(z.string()).optional();
 
 /**
  * Starts an attempt on each participating executor. It has the whole schedule, so nodes trigger each other
@@ -120,6 +123,8 @@ const executorStart = z.object({
   firstRun: z.string().optional(),
   nominalStartMs: z.number().optional(),
   seed: z.string().optional(),
+  /** The run is at `serializable`, and its scheduler understands `end-reads`, `reread` and locks of several keys. */
+  locksReads: z.literal(true).optional(),
   /** The readings that led up to the unsafe requests of earlier attempts. */
   clocks: callClocks.optional(),
   family: z.string().optional(),
@@ -175,6 +180,7 @@ const executorTrigger = z.object({
   traceRoom: z.number().optional(),
   /** The readings that no unsafe request has taken to the scheduler yet. */
   clocks: callClocks.optional(),
+  sharedKeys,
   session,
   time: pathTime.optional(),
   /** If `executor.start` had `arrivedUs`: when the upstream node ended. */
@@ -218,6 +224,7 @@ const executorShare = z.object({
   traceRoom: z.number(),
   /** As in `executor.trigger`. */
   clocks: callClocks.optional(),
+  sharedKeys,
   session,
 });
 
@@ -234,6 +241,7 @@ const executorShareEnded = z.object({
   omittedCalls: z.number(),
   /** As in `executor.trigger`. */
   clocks: callClocks.optional(),
+  sharedKeys,
   session,
 });
 
@@ -424,8 +432,9 @@ const executorStreamed = z.object({
 const executorLocked = z.object({
   type: z.literal('executor.locked'),
   request: z.number(),
-  /** The key's newest version. Absent if the run had the lock before. */
+  /** The newest version of `key`, and those of `moreKeys`. Absent for a lock that the run had before. */
   version: vectorClock.optional(),
+  moreVersions: dependencies.optional(),
 });
 
 /** The gateway's answer to the `scheduler.outbound` of `cloud.hmac`. */

@@ -103,9 +103,32 @@ const schedulerFlush = z.object({
    * The flush is a `cloud.commit()`: the session is complete and gets validated. Only a success is answered.
    */
   isCommit: z.boolean().optional(),
+  /**
+   * With `isCommit`: the commit precedes an early response, and the function did not ask for it. It may yet write
+   * a key that it has only read so far, so the run keeps the locks of such keys.
+   */
+  keepsReads: z.boolean().optional(),
   /** The source line of the `cloud.commit()` call, for its event. */
   line: z.number().optional(),
 });
+
+/**
+ * The state that an unsafe request, a chunk or a message depends on, if the call's commit is validated. It
+ * contains only what this executor has not reported yet.
+ */
+const basis = z
+  .object({
+    /** The versions that storage must still have. */
+    validated: dependencies,
+    /** The versions of the session's own writes of such keys. */
+    written: dependencies,
+    /** For each key in `written`, the path of the call that wrote it. */
+    writtenBy: z.map(z.string(), z.string()).optional(),
+    putSideBySide: z.string().optional(),
+    /** The keys that the run has read with `{ shared: true }`. */
+    shared: z.array(z.string()).optional(),
+  })
+  .optional();
 
 /**
  * A call is about to have its first effect other than a flush. Answered with `executor.effect-allowed`,
@@ -116,6 +139,7 @@ const schedulerEffect = z.object({
   request: z.number(),
   from: z.string(),
   ...ofAttempt,
+  basis,
 });
 
 /**
@@ -131,21 +155,7 @@ const schedulerOutbound = z.object({
   ask: outboundAsk,
   /** Attempts whose uncommitted writes the call has read. */
   commitsAfter: z.array(z.string()).optional(),
-  /**
-   * The state that an unsafe request or a chunk depends on, if the call's commit is validated. It contains
-   * only what this executor has not reported yet.
-   */
-  basis: z
-    .object({
-      /** The versions that storage must still have. */
-      validated: dependencies,
-      /** The versions of the session's own writes of such keys. */
-      written: dependencies,
-      /** For each key in `written`, the path of the call that wrote it. */
-      writtenBy: z.map(z.string(), z.string()).optional(),
-      putSideBySide: z.string().optional(),
-    })
-    .optional(),
+  basis,
 });
 
 /** Answers an `outbound-end` that names the last attempt. */
@@ -182,6 +192,10 @@ const schedulerBlocked = z.object({
   request: z.number(),
   key: z.string(),
   behind: lockWaiters,
+  /** The `activity` of the lock's holder. */
+  activity: z.string().optional(),
+  /** The request is not blocked. It holds the lock of `key`, and another run is waiting for it. */
+  isHolder: z.literal(true).optional(),
 });
 
 /** Asks whether the run that saved a provisional answer is still in progress. Answered with `run-found`. */

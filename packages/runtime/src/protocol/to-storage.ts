@@ -91,6 +91,12 @@ const writeCondition = z.object({
   validatedBy: z.string().optional(),
   /** With `validatedBy`: the key must have this version, and no prepared write. Absent for a blind merge. */
   ifVersion: vectorClock.optional(),
+  /**
+   * With `validatedBy`: the write comes from the keys API. It has read nothing, and must leave no sibling, unless
+   * `isFinal` is set. If it
+   * has been applied already, it passes.
+   */
+  isBlind: z.boolean().optional(),
   /** With `validatedBy`: the run cannot restart, so range locks do not cause its commit to be refused. */
   isFinal: z.boolean().optional(),
   /**
@@ -208,6 +214,11 @@ const storageValidate = z.object({
   reads: dependencies,
   /** The commit being validated. Its own prepared writes do not count as conflicts. */
   commit: z.string().optional(),
+  /**
+   * Asks when these versions were current, in place of whether they are now. The sender has no use for a period
+   * that ended longer ago than this.
+   */
+  withinUs: z.number().optional(),
   term,
 });
 
@@ -222,6 +233,10 @@ const storageLock = z.object({
   /** The holder: the request's idempotency key, so that its tries share their locks, or else the run's id. */
   invocation: z.string(),
   keys: z.array(z.string()),
+  /** The keys that the run will not write. Several runs can hold such a lock together. */
+  shared: z.array(z.string()).optional(),
+  /** Sent with renewals: the run and its latest unsafe request, for the errors of the runs behind it. */
+  activity: z.string().optional(),
   /** Do not queue. If a lock is taken, the reply is a conflict. */
   ifFree: z.boolean().optional(),
   /** The run accepts values that are not yet durable, so the reply need not wait for them to be saved. */

@@ -175,6 +175,7 @@ export function buildNodeParts(
     codec: options.codec,
     incarnation,
     timers,
+    clock: ports.clock,
     pieces,
     bytesMax: options.memoryBytesMax ?? STORAGE_BYTES_MAX,
     deltaSizes,
@@ -217,6 +218,7 @@ export function buildNodeParts(
   const changes: RangeChanges = new RangeChanges({
     id,
     term: incarnation,
+    clock: ports.clock,
     values,
     admission,
     indexes,

@@ -43,6 +43,8 @@ export interface Steering {
   readonly writeClocks?: WriteClocks | undefined;
   /** Replaces or wraps the host of the scenario's scripts. */
   readonly hostOf?: (lifetime: SimLifetime, scripted: FunctionHost) => FunctionHost;
+  /** Replaces the analysis of the scenario's scripts. */
+  readonly writtenPrefixesOf?: Ports['writtenPrefixesOf'];
   /** Turns the pool policy on. */
   readonly supervision?: Supervision;
   /** Replaces the clocks and timers of all machines. */
@@ -121,6 +123,7 @@ export class SimEnvironment {
       random: this.random.fork(`${address} from ${queue.nowUs}`),
       transport: network.transportOf(address, lifetime),
       events: this.#log.sinkOf(lifetime),
+      writtenPrefixesOf: steering.writtenPrefixesOf,
       clusterProtocol: () =>
         queue.nowUs < upgradeEndsAtMs * 1_000 ? PROTOCOL_VERSION_MIN : PROTOCOL_VERSION,
     };

@@ -106,7 +106,18 @@ function isWithPrevious(slot: number): boolean {
   return false;
 }
 
-function getAll(slot: number, line: number, keys: unknown[]): Promise<unknown[]> {
+/** Other values than options pass, since `keys.map(cloud.get)` adds an index. */
+function operationOfGet(slot: number, options: unknown): 'get' | 'get-too' | 'get-shared' {
+  const shared = isOptions(options)
+    ? optionsOf('cloud.get', options, 'shared')['shared']
+    : undefined;
+  if (shared !== undefined && typeof shared !== 'boolean')
+    throw new TypeErrorConstructor('cloud.get: shared must be true or false.');
+  if (shared === true) return 'get-shared';
+  return isWithPrevious(slot) ? 'get-too' : 'get';
+}
+
+function getAll(slot: number, line: number, keys: unknown[], options: unknown): Promise<unknown[]> {
   if (keys.length > KEYS_PER_GET_MAX) {
     throw new TypeErrorConstructor(
       `cloud.get: got ${toText(keys.length)} keys; the limit is ${toText(KEYS_PER_GET_MAX)} ` +
@@ -119,7 +130,7 @@ function getAll(slot: number, line: number, keys: unknown[]): Promise<unknown[]>
     checkKey('cloud.get', key);
     wanted[index] = key;
   }
-  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', wanted, readAll, line);
+  return sendRequest(slot, operationOfGet(slot, options), wanted, readAll, line);
 }
 
 function merge(
@@ -256,10 +267,10 @@ function putIfAbsent(
   });
 }
 
-function get(slot: number, line: number, keys: unknown): Promise<unknown> {
-  if (isArray(keys)) return getAll(slot, line, keys);
+function get(slot: number, line: number, keys: unknown, options: unknown): Promise<unknown> {
+  if (isArray(keys)) return getAll(slot, line, keys, options);
   checkKey('cloud.get', keys);
-  return sendRequest(slot, isWithPrevious(slot) ? 'get-too' : 'get', texts(keys), readOne, line);
+  return sendRequest(slot, operationOfGet(slot, options), texts(keys), readOne, line);
 }
 
 function sleep(slot: number, delayMs: unknown): Promise<void> {
@@ -491,11 +502,7 @@ export function makeCloud(
     id,
     invocation: invocationAt(slot, id, callOrigin),
     lattice,
-    get: (keys: unknown, options?: unknown) => {
-      const line = takeLine(ownGet);
-      refuseOptions('cloud.get', options);
-      return get(slot, line, keys);
-    },
+    get: (keys: unknown, options?: unknown) => get(slot, takeLine(ownGet), keys, options),
     siblings: (key: unknown, options?: unknown) => {
       const line = takeLine(ownSiblings);
       checkKey('cloud.siblings', key);

@@ -31,6 +31,7 @@ export type DirectReply =
 export type Operation =
   | CloudRequestType
   | 'get-too'
+  | 'get-shared'
   | 'siblings-too'
   | 'merge-many'
   | 'get-validated'

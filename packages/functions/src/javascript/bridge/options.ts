@@ -36,7 +36,7 @@ export function optionsOf(call: string, options: unknown, first: string, second?
   return options;
 }
 
-/** For a method without options. Other values pass, since `keys.map(cloud.get)` adds an index. */
+/** For a method without options. Other values pass, since `keys.map(cloud.delete)` adds an index. */
 export function refuseOptions(call: string, options: unknown): void {
   const name = isOptions(options) ? keysOf(options)[0] : undefined;
   if (name !== undefined)

@@ -105,6 +105,8 @@ export function parseRequest(type: Operation, values: readonly unknown[]): Cloud
       return { type, keys: values.map(asText) };
     case 'get-too':
       return { type: 'get', keys: values.map(asText), isWithPrevious: true };
+    case 'get-shared':
+      return { type: 'get', keys: values.map(asText), isShared: true };
     case 'get-validated':
       return { type: 'get', keys: [asText(values[0])], isValidated: true };
     case 'get-expiry':

@@ -8,6 +8,7 @@ import {
   hmacSettings,
   type KeyIndex,
   type RunAddress,
+  writeOfSharedKey,
 } from '@stormglass/core';
 import { type CloudReply, type CloudRequest, expiryText, NOT_THE_SINK } from '@stormglass/runtime';
 import { decode } from '../bridge/decode.ts';
@@ -96,8 +97,12 @@ export class MemoryCall {
       run.take(request, depth) ??
       (isUpdate && request.type === 'put' ? keys.refusalOfUpdate(request.key) : undefined);
     if (refusal !== undefined) return doneOr(refusal);
+    const isWrite = request.type === 'put' || request.type === 'merge' || request.type === 'delete';
+    if (isWrite && run.sharedKeys.has(request.key))
+      return { status: 'misused', detail: writeOfSharedKey(request.key) };
     switch (request.type) {
       case 'get': {
+        if (request.isShared === true) for (const key of request.keys) run.sharedKeys.add(key);
         if (request.isOfExpiry === true)
           return {
             status: 'values',

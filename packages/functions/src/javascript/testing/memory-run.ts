@@ -30,6 +30,8 @@ const inOneCall = (failure: Failure): Failure => ({
 });
 
 export class MemoryRun {
+  /** The keys that the run has read with the option `shared`. */
+  readonly sharedKeys = new Set<Key>();
   readonly #validatesAll: boolean;
   readonly #written = new Set<Key>();
   #flushed = new Set<Key>();

@@ -110,8 +110,9 @@ class Cloud:
         self.invocation = Invocation(**invocation)
         Invocation.has_read_key = False
 
-    def get(self, key: str | builtins.list[str], default: Any = None) -> Any:
-        return (self._all if isinstance(key, (list, tuple)) else self._one)("get", key, default=default)
+    def get(self, key: str | builtins.list[str], default: Any = None, *, shared: bool = False) -> Any:
+        read = self._all if isinstance(key, (list, tuple)) else self._one
+        return read("get", key, *([{"shared": True}] if shared else []), default=default)
 
     def siblings(self, key: str) -> builtins.list[Any]:
         return self._all("siblings", key)

@@ -128,6 +128,23 @@ export interface Committing {
   readonly onRequest: (request: CloudRequest) => void;
 }
 
+/** The read-only transactions of one call at `serializable` whose run cannot restart. */
+export interface Transactions {
+  /** The call is a stream that ends a transaction at each chunk, so its chunks and requests need no locks. */
+  readonly isStreaming: boolean;
+  /** Whether these keys may be read without their locks. */
+  readonly needsNoLock: (keys: readonly Key[]) => boolean;
+  /** These two may end the transaction before they call `then`. */
+  readonly beforeChunk: (then: () => void) => void;
+  readonly beforeReread: (then: () => void) => void;
+  /** Call when the function begins to wait for a timer, a response or a message. */
+  readonly beforePause: () => void;
+  /** Call before the call's session gets a request. */
+  readonly onRequest: (request: CloudRequest) => void;
+  /** Call when the session has been committed although the function did not ask for that. */
+  readonly onCommittedForResponse: (session: Session) => void;
+}
+
 /**
  * A function call of the attempt that runs on this executor. List items that run within one entry into the
  * isolate reuse the same object.
@@ -183,6 +200,11 @@ export interface Call extends CallId {
   inTurn?: StepQueue;
   /** Created at the first `cloud.commit()`. */
   commits?: Committing;
+  transactions?: Transactions;
+  /** The call's repeated reads at `serializable`, when it last had them checked, and their keys since then. */
+  rereads?: { count: number; askedUs: number; readonly keys: Set<Key> };
+  /** The texts of the call's queries at `serializable`, to notice one that is repeated. */
+  queries?: Set<string>;
   /** Created at the first flush. */
   flushedWrites: FlushedWrites | undefined;
   /**
@@ -214,6 +236,16 @@ export function awaited<Answer>(
     take(answer);
     if (call.unanswered === 0) (onSettled ?? call.onAnswered)?.();
   };
+}
+
+/** Calls `then` once the call's reads, writes and flushes are answered, unless the call fails meanwhile. */
+export function whenAnswered(call: Call, then: () => void): void {
+  call.onAnswered = () => {
+    call.onAnswered = undefined;
+    if (call.onSettled === undefined && call.local.calls.has(call) && !call.local.hasReported)
+      then();
+  };
+  if (call.unanswered === 0) call.onAnswered();
 }
 
 /** Memoised by node list, which the attempts of one plan share. */
@@ -250,6 +282,8 @@ function cpuBudgetOf(
   return { leftMs: (cpuMs * nodesHere) / onWorker.length };
 }
 
+type Knowledge = Pick<MessageOf<'executor.trigger'>, 'clocks' | 'sharedKeys'>;
+
 interface AwaitedList {
   readonly onShareEnded: (message: MessageOf<'executor.share-ended'>) => void;
 }
@@ -285,9 +319,13 @@ export class LocalAttempt {
   flushed: Map<Key, Capsule> | undefined;
   /** Created at the first unsafe request or chunk from a call whose commit is validated. */
   requestBases: RequestBases | undefined;
+  /** Part of the response may have been sent, or `cloud.commit()` has been called, so no call may be repeated. */
+  isFinal = false;
+  /** The keys that calls have read with `{ shared: true }`, and that no call may write. */
+  sharedKeys: Set<Key> | undefined;
   /**
-   * Set once part of the response may have been sent, or `cloud.commit()` has been called. From then on no
-   * call may be repeated. Contains the keys that the run has locked since then, or since its latest commit.
+   * Set once the run is final, or has sent a message at `serializable`. From then on its calls wait for locks.
+   * Contains the keys that the run has locked since then, or since its latest transaction began.
    */
   lockedKeys: Set<Key> | undefined;
   /**
@@ -359,6 +397,25 @@ export class LocalAttempt {
     this.inbox = new TriggerInbox(upstream, strategies);
     this.#outgoing = outgoing;
     this.#incoming = incoming;
+  }
+
+  /** The fields of a message to another executor that carry what this one knows of the attempt. */
+  get knowledge(): Knowledge {
+    return { ...this.clocks.field, ...(this.sharedKeys && { sharedKeys: [...this.sharedKeys] }) };
+  }
+
+  /** Adds what another executor knows of the attempt. */
+  learn({ clocks, sharedKeys }: Knowledge): void {
+    this.clocks.add(clocks);
+    for (const key of sharedKeys ?? []) (this.sharedKeys ??= new Set()).add(key);
+  }
+
+  /**
+   * Whether the run locks and validates all that it reads. A scheduler of the previous release does
+   * not understand the requests for that.
+   */
+  get locksReads(): boolean {
+    return this.start.locksReads === true;
   }
 
   /** The cancel functions for the timers and requests of nested calls. */

@@ -3,6 +3,7 @@
  * chunk is sent (docs/internals/runs.md#what-leaves-a-run).
  */
 import {
+  isValidating,
   type Key,
   type Session,
   sideBySideKeyOf,
@@ -13,6 +14,18 @@ import {
 import type { MessageOf } from '../../protocol/role-message.ts';
 
 type Basis = MessageOf<'scheduler.outbound'>['basis'];
+
+/** The basis of an external effect; `undefined` if there is nothing new to lock or validate. */
+export const basisOf = (
+  local: {
+    requestBases: RequestBases | undefined;
+    readonly sharedKeys: ReadonlySet<Key> | undefined;
+  },
+  session: Session,
+): Basis =>
+  isValidating(session)
+    ? (local.requestBases ??= new RequestBases()).next(session, local.sharedKeys)
+    : undefined;
 
 /**
  * Remembers what this executor has already reported for one attempt. Otherwise each item of a list would
@@ -28,7 +41,7 @@ export class RequestBases {
    * Returns what has changed since the last call. `undefined` if the session is unchanged, as between most
    * chunks.
    */
-  next(session: Session): Basis {
+  next(session: Session, sharedKeys?: ReadonlySet<Key>): Basis {
     if (session === this.#last) return undefined;
     this.#last = session;
     const validated = new Map<Key, VectorClock>();
@@ -44,7 +57,11 @@ export class RequestBases {
       const writer = session.writtenBy?.get(key);
       if (writer !== undefined) writtenBy.set(key, writer);
     }
+    const isShared = (key: Key): boolean =>
+      sharedKeys?.has(key) === true && !session.writes.has(key);
+    const shared = sharedKeys && validated.keys().filter(isShared).toArray();
     return {
+      ...(shared && { shared }),
       validated,
       written,
       ...(writtenBy.size > 0 && { writtenBy }),

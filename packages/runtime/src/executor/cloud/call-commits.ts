@@ -15,7 +15,12 @@ import {
   versionOf,
 } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
-import type { Call, Committing, SendCommit } from '../attempt/local-attempt.ts';
+import {
+  type Call,
+  type Committing,
+  type SendCommit,
+  whenAnswered,
+} from '../attempt/local-attempt.ts';
 
 type Reply = (reply: CloudReply) => void;
 
@@ -73,7 +78,7 @@ export class CallCommits implements Committing {
       reply(NOT_THE_SINK);
     else if (local.start.isDryRun === true) reply({ status: 'done' });
     else {
-      const commit = (): void => this.#whenAnswered(() => this.#commitSession(reply, send));
+      const commit = (): void => whenAnswered(call, () => this.#commitSession(reply, send));
       const afterCallees = (): void =>
         call.callings === undefined ? commit() : call.callings.whenIdle(commit);
       if (call.keyOrder === undefined) afterCallees();
@@ -81,22 +86,12 @@ export class CallCommits implements Committing {
     }
   }
 
-  #whenAnswered(then: () => void): void {
-    const call = this.#call;
-    call.onAnswered = () => {
-      call.onAnswered = undefined;
-      // Skip the commit if the call has failed in the meantime.
-      if (call.onSettled === undefined && call.local.calls.has(call) && !call.local.hasReported)
-        then();
-    };
-    if (call.unanswered === 0) call.onAnswered();
-  }
-
   #commitSession(reply: Reply, send: SendCommit): void {
     const call = this.#call;
     const { local } = call;
     const session = recordReceipts(call.session, call.receipts?.splice(0));
     local.lockedKeys = new Set();
+    local.isFinal = true;
     send(undroppable(session), () => {
       for (const key of isValidating(session) ? (call.updates?.keys() ?? []) : []) {
         const own = session.writes.get(key);
@@ -106,6 +101,7 @@ export class CallCommits implements Committing {
       const next = sessionAfterCommit(session);
       call.session = session.lasting === undefined ? next : droppable(next);
       call.flushedWrites = undefined;
+      call.queries?.clear();
       local.requestBases = undefined;
       this.#hasCommitted = true;
       reply({ status: 'done' });

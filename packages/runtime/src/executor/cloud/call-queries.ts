@@ -16,6 +16,7 @@ import {
   type QueryAnswer,
   QueryPlan,
   type QueryStep,
+  rangeLockOf,
   recordRange,
   type Row,
 } from '@stormglass/core';
@@ -37,6 +38,8 @@ interface CallQueriesOptions {
   readonly ring: Ownership;
   readonly lister: KeyLister;
   readonly flushes: Flushes;
+  /** Calls `then` once the run holds the locks of these keys or ranges, if it waits for locks. */
+  readonly withLocks: (call: Call, names: readonly Key[], then: () => void) => void;
   /** The requests that are cancelled when the call ends. */
   readonly cancelsOf: (call: Call) => Set<Cancel>;
   /** Reads qualified keys fresh, in the call's session. A refusal goes to `refuse`. */
@@ -113,7 +116,8 @@ export class CallQueries {
         plan.onRead(rows.map((row) => ({ ...row, key: localName(row.key) })));
         this.#advance(asking);
       };
-      this.#options.readRows(call, { keys, line }, onRows, reply);
+      const { readRows, withLocks } = this.#options;
+      withLocks(call, keys, () => readRows(call, { keys, line }, onRows, reply));
     }
   }
 
@@ -146,7 +150,19 @@ export class CallQueries {
     const { call, plan, reply, found } = asking;
     if (found?.index !== undefined && found.version !== undefined) {
       const range = { ...answer.range, space: call.local.space ?? MAIN_SPACE, index: found.index };
+      const { lockedKeys, locksReads } = call.local;
+      const locks = nodesOfSpace(this.#options.ring, range.space).map((node) =>
+        rangeLockOf(range, node),
+      );
+      // The range is known only now, and it may have changed before the lock was granted.
+      if (locksReads && lockedKeys !== undefined && !locks.every((name) => lockedKeys.has(name))) {
+        this.#options.withLocks(call, locks, () =>
+          this.ask(call, asking.request, reply, asking.line),
+        );
+        return;
+      }
       call.session = recordRange(call.session, range, found.version);
+      (call.queries ??= new Set()).add(JSON.stringify(asking.request));
     }
     this.#trace(asking, answer);
     reply(replyOfQuery(plan, answer));

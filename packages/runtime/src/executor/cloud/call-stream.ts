@@ -7,6 +7,7 @@ import {
   type Failure,
   type FunctionDefinition,
   hasChanges,
+  isEmptySession,
   isValidating,
   utf8BytesOf,
 } from '@stormglass/core';
@@ -22,6 +23,7 @@ interface Ways {
   /** Sends a request to the gateway. `isOpen` is false once the caller has disconnected. */
   readonly ask: (ask: OutboundAsk, then: (isOpen: boolean) => void) => void;
   readonly flush: (reply: Reply) => void;
+  readonly commit: (reply: Reply) => void;
   readonly nowUs: () => number;
 }
 
@@ -177,7 +179,20 @@ export class CallStream implements Streaming {
   }
 
   #respond(chunk: Extract<SentChunk, { kind: 'response' }>, reply: Reply): void {
-    const { session, updates, callings, writesWaiting, definition } = this.#call;
+    const { session, updates, callings, writesWaiting, definition, local } = this.#call;
+    if (local.locksReads && local.hasOneSink && !this.#mayRollBack(chunk.response)) {
+      const hasNothing =
+        isEmptySession(session) &&
+        this.#call.unanswered === 0 &&
+        writesWaiting === 0 &&
+        callings === undefined;
+      if (hasNothing) this.#sendWhole(chunk, reply);
+      else
+        this.#ways.commit(({ status }) =>
+          status === 'done' ? this.#sendWhole(chunk, reply) : answer(reply, false),
+        );
+      return;
+    }
     // Some responses must wait for the run's end: only a commit validates writes, and only the end can roll
     // back after a server error.
     const needsEnd =
@@ -199,6 +214,7 @@ export class CallStream implements Streaming {
   #noteSent(): void {
     this.hasSent = true;
     this.#call.local.lockedKeys ??= new Set();
+    this.#call.local.isFinal = true;
   }
 
   #sendWhole(chunk: Extract<SentChunk, { kind: 'response' }>, reply: Reply): void {

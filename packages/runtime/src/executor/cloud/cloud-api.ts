@@ -17,9 +17,10 @@ import {
   type Key,
   levelTraits,
   localFailure,
-  recordWriter,
+  localName,
   type NodeId,
   type ProtocolStrategies,
+  recordWriter,
   type Row,
   type Session,
   siblingsOf,
@@ -28,6 +29,7 @@ import {
   versionOf,
   watchFailure,
   type WorkerId,
+  writeOfSharedKey,
 } from '@stormglass/core';
 import {
   BULK_BYTES_MIN,
@@ -51,7 +53,15 @@ import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream, listensFromStart } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
-import { mustTakeTurn, noteEarlyReads, takeTurn } from './in-turn.ts';
+import {
+  isQuery,
+  isRepeated,
+  keysReadBy,
+  mustTakeTurn,
+  noteEarlyReads,
+  takeTurn,
+  withLocks,
+} from './in-turn.ts';
 import { expiryText, keptExpiryMs, onReadForUpdate } from './kept-expiry.ts';
 import { type KeyLister, LISTED_KEYS_TRACED_MAX } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
@@ -63,6 +73,7 @@ import { qualifyRequest } from '../attempt/space-requests.ts';
 import { CallQueries, type QueryRequest } from './call-queries.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import { hideExpired } from '../../time/hide-expired.ts';
+import { isReread, rereadVersions } from './rereads.ts';
 
 /** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
@@ -142,6 +153,10 @@ export class CloudApi {
       ...options,
       flushes: this.#flushes,
       cancelsOf: (call) => this.#cancelsOf(call),
+      withLocks: (call, keys, then) =>
+        call.local.locksReads
+          ? withLocks(call, { keys, isRead: true }, options.outbound, then)
+          : then(),
       readRows: (call, { keys, line }, then, refuse) =>
         this.#readRows(call, keys, line, then, refuse),
     });
@@ -167,12 +182,27 @@ export class CloudApi {
   #accept(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
     if (request.type === 'get') noteEarlyReads(call.local, request.keys);
     else if (request.type === 'siblings') noteEarlyReads(call.local, [request.key]);
-    if (mustTakeTurn(call, request)) {
+    const misuse = noteShared(call.local, request);
+    if (call.local.locksReads) this.#watchPolling(call, request);
+    if (misuse !== undefined) reply(misuse);
+    else if (mustTakeTurn(call, request)) {
       const turnOptions = { ...this.#options, pieces: this.#pieces, flushes: this.#flushes };
       takeTurn(call, { request, reply }, turnOptions, (inTurn) =>
         this.#afterPuts(call, request, inTurn, line),
       );
     } else this.#afterPuts(call, request, reply, line);
+  }
+
+  #watchPolling(call: Call, request: CloudRequest): void {
+    const { ports, outbound } = this.#options;
+    if (request.type === 'sleep' || request.type === 'fetch' || request.type === 'recv') {
+      const pause = (): void => call.transactions?.beforePause();
+      if (call.inTurn !== undefined) call.inTurn.afterSteps(pause);
+    } else if (call.local.lockedKeys === undefined && isRepeated(call, request)) {
+      const keys = isQuery(request) ? undefined : keysReadBy(request);
+      const versions = rereadVersions(call, keys, ports.clock.nowUs());
+      if (versions !== undefined) outbound.reportRereads(call, versions);
+    }
   }
 
   #afterPuts(call: Call, request: CloudRequest, reply: Reply, line?: Line): void {
@@ -474,7 +504,7 @@ export class CloudApi {
         this.#sleep(call, request.delayMs, reply);
         break;
       case 'fetch':
-        this.#options.outbound.fetch(call, request, reply, line);
+        this.#options.outbound.fetch(call, request, thenFresh(call, reply), line);
         break;
       case 'hmac':
         this.#options.outbound.hmac(call, request, (outcome) =>
@@ -496,7 +526,9 @@ export class CloudApi {
         break;
       case 'recv':
         // Its timeout must not run while an earlier message of this call is held back.
-        this.#options.effects.afterHeld(call, () => call.mailbox.receive(request.timeoutMs, reply));
+        this.#options.effects.afterHeld(call, () =>
+          call.mailbox.receive(request.timeoutMs, thenFresh(call, reply)),
+        );
         break;
       default:
         request satisfies never;
@@ -519,6 +551,7 @@ export class CloudApi {
     return new CallStream(call, {
       ask: (ask, then) => this.#options.outbound.askCaller(call, ask, then),
       flush: (reply) => this.#afterPuts(call, { type: 'flush' }, reply),
+      commit: (reply) => this.#accept(call, { type: 'commit', isForResponse: true }, reply),
       nowUs: () => this.#options.ports.clock.nowUs(),
     });
   }
@@ -537,7 +570,7 @@ export class CloudApi {
         else call.keyOrder.flush(() => this.#flushes.flush(call, reply));
         return undefined;
       case 'commit':
-        this.#flushes.commit(call, reply, line);
+        this.#flushes.commit(call, reply, line, request.isForResponse);
         return undefined;
       case 'send':
         return this.#options.messenger.accept(call, request, reply, line);
@@ -647,6 +680,8 @@ export class CloudApi {
       reply.status === 'values'
         ? then(keys.map((key, at) => ({ key, value: reply.values[at], expiresAtMs: expiries[at] })))
         : refuse(reply);
+    const repeated = call.local.locksReads ? keys.filter((key) => isReread(call.session, key)) : [];
+    for (const key of repeated) call.rereads?.keys.add(key);
     call.readGroup += 1;
     this.#sendRead(
       call,
@@ -847,6 +882,27 @@ function* valuesInSteps(
     values[index] = first < index ? values[first] : yield* collectionText(value);
   }
   return values;
+}
+
+/**
+ * A response or a message may tell of a write that happened after the run began. So a serializable session reads from
+ * storage afterwards, or it could be ordered before that write.
+ */
+const thenFresh = (call: Call, reply: Reply): Reply =>
+  call.local.locksReads
+    ? (answer) => {
+        if (call.session.isFresh !== true) call.session = { ...call.session, isFresh: true };
+        reply(answer);
+      }
+    : reply;
+
+/** Records the keys of a read with `{ shared: true }`, and refuses a write of such a key. */
+function noteShared(local: LocalAttempt, request: CloudRequest): CloudReply | undefined {
+  if (request.type === 'get' && request.isShared === true)
+    for (const key of request.keys) (local.sharedKeys ??= new Set()).add(key);
+  const isWrite = request.type === 'put' || request.type === 'delete' || request.type === 'merge';
+  if (!isWrite || local.sharedKeys?.has(request.key) !== true) return undefined;
+  return { status: 'misused', detail: writeOfSharedKey(localName(request.key)) };
 }
 
 const isLong = (text: EncodedValue | undefined): text is EncodedValue =>

@@ -10,6 +10,8 @@ import type { Address } from '../../ports/transport.ts';
 import { SCHEDULER } from '../../protocol/address.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { Call } from '../attempt/local-attempt.ts';
+import { NO_DEPENDENCIES } from '@stormglass/core';
+import { basisOf } from '../attempt/request-basis.ts';
 
 type Gate =
   | { readonly status: 'asking'; readonly request: number; readonly held: (() => void)[] }
@@ -34,7 +36,13 @@ export class EffectGate {
     const request = this.#requests.nextNumber();
     const held = [effect];
     this.#gates.set(call, { status: 'asking', request, held });
-    const { invocation, attempt } = call.local;
+    const { local, session } = call;
+    const { invocation, attempt, locksReads } = local;
+    // A conflict would restart the run and deliver the message twice, so from now on the run waits for locks.
+    if (locksReads) local.lockedKeys ??= new Set();
+    const basis =
+      locksReads &&
+      (basisOf(local, session) ?? { validated: NO_DEPENDENCIES, written: NO_DEPENDENCIES });
     const message: MessageOf<'scheduler.effect'> = {
       type: 'scheduler.effect',
       request,
@@ -42,6 +50,7 @@ export class EffectGate {
       invocation,
       attempt,
       node: call.path,
+      ...(basis && { basis }),
     };
     const open = (): void => {
       // A step may add more steps, which run after those already held.

@@ -2,9 +2,11 @@
  * Sends a call's `cloud.flush()` and `cloud.commit()` to the scheduler, which performs them.
  */
 import {
+  type Capsule,
   emptySession,
   type Failure,
   isValidating,
+  type Key,
   recordFlush,
   undroppable,
   writesToCommit,
@@ -20,6 +22,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import { FlushedWrites } from '../attempt/flushed-writes.ts';
 import { awaited, type Call } from '../attempt/local-attempt.ts';
 import { CallCommits } from './call-commits.ts';
+import { mentionsWrite } from './read-transactions.ts';
 
 type Flush = MessageOf<'scheduler.flush'>;
 type Reply = (reply: CloudReply) => void;
@@ -27,8 +30,9 @@ type Reply = (reply: CloudReply) => void;
 export const FLUSH_NOT_SERIALIZABLE: Failure = {
   type: 'not-serializable',
   detail:
-    'cloud.flush cannot be used at serializable, or after cloud.update or cloud.putIfAbsent: ' +
-    'such writes commit only once the run is validated, at its end or by cloud.commit().',
+    'cloud.flush cannot be used at serializable, which is the default level, or after cloud.update or ' +
+    'cloud.putIfAbsent: such writes commit only once the run is validated. Call cloud.commit() instead, or ' +
+    'give the function a weaker level, such as "consistency": "lww".',
 };
 
 interface FlushesOptions {
@@ -68,9 +72,23 @@ export class Flushes {
     });
   }
 
-  commit(call: Call, reply: Reply, line: number | undefined): void {
+  /** @param isForResponse the commit precedes an early response, and the function did not ask for it */
+  commit(call: Call, reply: Reply, line: number | undefined, isForResponse = false): void {
+    const keepsReads = isForResponse && mentionsWrite(call.definition) && { keepsReads: true };
     call.commits ??= new CallCommits(call);
-    call.commits.commit(reply, (session, then) => this.#commit(call, { session, line }, then));
+    call.commits.commit(reply, (session, then) =>
+      this.#commit(call, { session, line, ...keepsReads }, () => {
+        if (isForResponse) call.transactions?.onCommittedForResponse(session);
+        then();
+      }),
+    );
+  }
+
+  /** Lets the cache forget the versions that the attempt has read, and gives it the committed writes. */
+  unpin(call: Call, committed: [Key, Capsule][] = []): void {
+    const { invocation, attempt, trace } = call.local;
+    const message = { type: 'cache.committed', invocation, attempt, committed, trace } as const;
+    this.#options.ports.transport.send(cacheAddress(call.worker), message);
   }
 
   /**
@@ -100,24 +118,20 @@ export class Flushes {
     this.#send(call, { session }, then);
   }
 
-  #commit(call: Call, { session, line }: Pick<Flush, 'session' | 'line'>, then: () => void): void {
-    const { invocation, attempt, trace } = call.local;
-    this.#send(call, { session, line, isCommit: true }, () => {
-      const committed = [...writesToCommit(session)];
-      this.#options.ports.transport.send(cacheAddress(call.worker), {
-        type: 'cache.committed',
-        invocation,
-        attempt,
-        committed,
-        trace,
-      });
+  #commit(
+    call: Call,
+    fields: Pick<Flush, 'session' | 'line' | 'keepsReads'>,
+    then: () => void,
+  ): void {
+    this.#send(call, { ...fields, isCommit: true }, () => {
+      this.unpin(call, [...writesToCommit(fields.session)]);
       then();
     });
   }
 
   #send(
     call: Call,
-    fields: Pick<Flush, 'session' | 'isForResponse' | 'isCommit' | 'line'>,
+    fields: Pick<Flush, 'session' | 'isForResponse' | 'isCommit' | 'keepsReads' | 'line'>,
     then: (failure: Failure | undefined) => void,
   ): void {
     const { invocation, attempt } = call.local;

@@ -3,13 +3,17 @@
  * A commit or a lock changes the call's session, and a read may have to wait until an early value is durable.
  * Later requests that need the session wait behind them.
  */
-import { type Key, levelTraits, type Session, withRequirement } from '@stormglass/core';
+import { type Key, levelTraits } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
 import type { Call, LocalAttempt } from '../attempt/local-attempt.ts';
 import type { Flushes } from './flushes.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
+import type { QueryRequest } from './call-queries.ts';
+import { listensFromStart } from './call-stream.ts';
+import { ReadTransactions } from './read-transactions.ts';
+import { isReread } from './rereads.ts';
 
 type Reply = (reply: CloudReply) => void;
 
@@ -23,11 +27,53 @@ interface TurnOptions {
 const needsSession = ({ type }: CloudRequest): boolean =>
   type !== 'sleep' && type !== 'read' && type !== 'hmac' && type !== 'resumeUrl';
 
-/** The key that the request is about to replace with a validated write, if any. */
-function updatedKeyOf(request: CloudRequest, { level }: Session): Key | undefined {
-  if (request.type === 'get') return request.isValidated === true ? request.keys[0] : undefined;
-  const isWrite = request.type === 'put' || request.type === 'delete';
-  return isWrite && levelTraits[level].validatesAll ? request.key : undefined;
+/** The keys that a run that waits for locks has to lock before the request is served. */
+function keysToLock({ local, session, transactions }: Call, request: CloudRequest): readonly Key[] {
+  if (request.type === 'put' || request.type === 'delete')
+    return levelTraits[session.level].validatesAll ? [request.key] : [];
+  if (request.type === 'get' && request.isValidated === true) return request.keys;
+  const keys = local.locksReads ? keysReadBy(request) : [];
+  return transactions?.needsNoLock(keys) === true ? [] : keys;
+}
+
+export function keysReadBy(request: CloudRequest): readonly Key[] {
+  if (request.type === 'siblings') return [request.key];
+  return request.type === 'get' ? request.keys : [];
+}
+
+export const isQuery = (request: CloudRequest): request is QueryRequest =>
+  request.type === 'list' || request.type === 'query' || request.type === 'count';
+
+/** Whether the request is a read or a query whose answer the session already has. */
+export const isRepeated = ({ session, queries }: Call, request: CloudRequest): boolean =>
+  isQuery(request)
+    ? queries?.has(JSON.stringify(request)) === true
+    : keysReadBy(request).some((key) => isReread(session, key));
+
+/** Whether the request is a part of a response that goes to the caller while the function continues. */
+const isLivePart = (call: Call, request: CloudRequest): boolean =>
+  request.type === 'chunk' &&
+  (request.chunk.kind === 'event' || request.chunk.kind === 'bytes') &&
+  call.local.locksReads &&
+  listensFromStart(call);
+
+/**
+ * Calls `then` once the run holds the locks of these keys or ranges, if it waits for locks. `then` does not run once
+ * the call has ended.
+ * @param isRead the call is about to read them, and may share their locks
+ */
+export function withLocks(
+  call: Call,
+  { keys, isRead }: { readonly keys: readonly Key[]; readonly isRead: boolean },
+  outbound: OutboundCalls,
+  then: () => void,
+): void {
+  const { lockedKeys, sharedKeys } = call.local;
+  const missing = lockedKeys === undefined ? [] : keys.filter((key) => !lockedKeys.has(key));
+  const isPromised = missing.every((key) => sharedKeys?.has(key) === true);
+  const isShared = isRead && (isPromised || call.transactions?.isStreaming === true);
+  if (missing.length === 0) then();
+  else outbound.lock(call, missing, isShared, then);
 }
 
 /** Call before the attempt reads these keys. */
@@ -49,11 +95,12 @@ function needsEarlySaves({ local, session }: Call, request: CloudRequest): boole
     !early.has(key) && !session.writes.has(key) && !levelTraits[session.level].validatesAll;
   if (request.type === 'get') return request.isValidated !== true && request.keys.some(isOther);
   if (request.type === 'siblings') return isOther(request.key);
-  return request.type === 'list' || request.type === 'query' || request.type === 'count';
+  return isQuery(request);
 }
 
 export function mustTakeTurn(call: Call, request: CloudRequest): boolean {
-  if (request.type === 'commit' || needsEarlySaves(call, request)) return true;
+  if (request.type === 'commit' || needsEarlySaves(call, request) || isLivePart(call, request))
+    return true;
   return (call.local.lockedKeys ?? call.inTurn) !== undefined && needsSession(request);
 }
 
@@ -64,31 +111,35 @@ export function takeTurn(
   { pieces, outbound, flushes }: TurnOptions,
   serve: (reply: Reply) => void,
 ): void {
+  const { local } = call;
+  if (local.locksReads)
+    call.transactions ??= new ReadTransactions(call, {
+      endReads: (...asked) => outbound.endReads(...asked),
+      unpin: () => flushes.unpin(call),
+    });
   (call.inTurn ??= new StepQueue(pieces)).add((next) => {
-    const { lockedKeys } = call.local;
-    const key = updatedKeyOf(request, call.session);
+    const { transactions } = call;
+    const serveNow = (): void => {
+      if (call.onSettled === undefined) serve(reply);
+      next();
+    };
+    const lockAndServe = (): void => {
+      const isRead =
+        request.type === 'siblings' || (request.type === 'get' && request.isValidated !== true);
+      withLocks(call, { keys: keysToLock(call, request), isRead }, outbound, serveNow);
+    };
     call.commits?.onRequest(request);
+    transactions?.onRequest(request);
     if (request.type === 'commit') {
       serve((answer) => {
         reply(answer);
         next();
       });
-    } else if (needsEarlySaves(call, request)) {
-      flushes.afterEarlyValues(call, () => {
-        if (call.onSettled === undefined) serve(reply);
-        next();
-      });
-    } else if (key === undefined || lockedKeys?.has(key) !== false) {
-      serve(reply);
-      next();
-    } else {
-      // The run must not lose this update, so it needs the key's lock and its newest version.
-      outbound.lock(call, key, (version) => {
-        lockedKeys.add(key);
-        if (version !== undefined) call.session = withRequirement(call.session, key, version, true);
-        if (call.onSettled === undefined) serve(reply);
-        next();
-      });
-    }
+    } else if (needsEarlySaves(call, request)) flushes.afterEarlyValues(call, serveNow);
+    else if (transactions === undefined) lockAndServe();
+    else if (isLivePart(call, request)) transactions.beforeChunk(serveNow);
+    else if (local.lockedKeys !== undefined && isRepeated(call, request))
+      transactions.beforeReread(lockAndServe);
+    else lockAndServe();
   });
 }

@@ -6,11 +6,11 @@ import { PREVIEW_LENGTH_MAX, type RuntimeEvent } from '@stormglass/contract';
 import {
   copyOfText,
   type Delivery,
+  type Dependencies,
   type Failure,
-  isValidating,
   isWaitPath,
   type Key,
-  type VectorClock,
+  withRequirement,
 } from '@stormglass/core';
 import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
@@ -29,7 +29,7 @@ import {
   tracedPartsOf,
 } from '../../protocol/values/outbound.ts';
 import type { Call } from '../attempt/local-attempt.ts';
-import { RequestBases } from '../attempt/request-basis.ts';
+import { basisOf } from '../attempt/request-basis.ts';
 import { keyOfRequest } from '../attempt/request-keys.ts';
 import { noteItemsReported, sentItemsOf, warningOfHiddenKey } from '../attempt/call-keys.ts';
 import { TryResponses } from '../attempt/try-responses.ts';
@@ -247,11 +247,39 @@ export class OutboundCalls {
     this.#ask(call, ask, (answer) => then(answer.type === 'executor.streamed' && answer.isOpen));
   }
 
-  /** Waits for the key's lock. `then` does not run once the call has ended. */
-  lock(call: Call, key: Key, then: (version: VectorClock | undefined) => void): void {
-    this.#ask(call, { type: 'lock', key }, (answer) => {
-      if (answer.type === 'executor.locked') then(answer.version);
+  /**
+   * Waits for the locks of keys or ranges, and makes the call's session require their newest versions. `then` does
+   * not run once the call has ended.
+   */
+  lock(call: Call, keys: readonly Key[], isShared: boolean, then: () => void): void {
+    const [key = '', ...moreKeys] = keys;
+    const ask = {
+      type: 'lock',
+      key,
+      ...(moreKeys.length > 0 && { moreKeys }),
+      ...(isShared && { isShared }),
+    } as const;
+    this.#ask(call, ask, (answer) => {
+      if (answer.type !== 'executor.locked') return;
+      for (const one of keys) {
+        const version = one === key ? answer.version : answer.moreVersions?.get(one);
+        call.local.lockedKeys?.add(one);
+        // A key that the session has read stays at that version, and is validated at the commit.
+        if (version !== undefined && !(call.local.locksReads && call.session.reads.has(one)))
+          call.session = withRequirement(call.session, one, version, true);
+      }
+      then();
     });
+  }
+
+  /** Ends a read-only transaction. `then` does not run once the call has ended. */
+  endReads(call: Call, reads: Dependencies, then: () => void): void {
+    this.#ask(call, { type: 'end-reads', reads }, then);
+  }
+
+  /** Asks the scheduler to restart the attempt if one of these versions has been replaced. */
+  reportRereads(call: Call, reads: Dependencies): void {
+    this.#ports.transport.send(SCHEDULER, this.#message(call, 0, { type: 'reread', reads }));
   }
 
   /** `then` does not run once the call has ended. */
@@ -451,10 +479,8 @@ export class OutboundCalls {
     const { local, path: node, session } = call;
     const isExternalEffect =
       ask.type === 'chunk' || (ask.type === 'fetch' && !isSafeRequest(ask.fetch));
-    const basis =
-      isExternalEffect && isValidating(session)
-        ? (local.requestBases ??= new RequestBases()).next(session)
-        : undefined;
+    const needsBasis = isExternalEffect && call.transactions?.isStreaming !== true;
+    const basis = needsBasis ? basisOf(local, session) : undefined;
     return {
       type: 'scheduler.outbound',
       request,

@@ -103,7 +103,7 @@ export class DealtList {
         ),
         ...(mayUseKeys && whole.eachKey === undefined && { digests: whole.digests() }),
         traceRoom: roomOf(at + 1),
-        ...local.clocks.field,
+        ...local.knowledge,
         session,
       });
     });
@@ -124,7 +124,7 @@ export class DealtList {
     const { share, results, failed, session } = message;
     if (this.#ends.has(share)) return;
     this.#addTally(message.traceRoom, message.omittedCalls);
-    this.#list.step.frame.local.clocks.add(message.clocks);
+    this.#list.step.frame.local.learn(message);
     this.#take(share, { results, failed, isStopped: false, sessions: [session] });
   }
 

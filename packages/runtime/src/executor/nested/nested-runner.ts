@@ -171,7 +171,7 @@ export class NestedRunner {
         failed: mismatch || end.failed,
         traceRoom: tally.room.left,
         omittedCalls: tally.omitted,
-        ...local.clocks.field,
+        ...local.knowledge,
         session,
       });
       then();

@@ -9,3 +9,8 @@ export const lockWaiters = z
   .array(z.object({ holder: z.string(), mayYield: z.boolean() }))
   .readonly();
 export type LockWaiters = z.infer<typeof lockWaiters>;
+
+/** Begins the name under which a write of the keys API holds a lock. No run's name begins like this. */
+export const WRITE_HOLDER_PREFIX = 'write\n';
+
+export const isWriteHolder = (holder: string): boolean => holder.startsWith(WRITE_HOLDER_PREFIX);

@@ -13,6 +13,7 @@ import * as z from 'zod';
 import { migrateFetchOutcome } from '@stormglass/migrations';
 import { sentItem } from './family-keys.ts';
 import { callClocks } from './clock-readings.ts';
+import { dependencies } from './capsule.ts';
 
 const headers = z.array(z.tuple([z.string(), z.string()]));
 
@@ -168,10 +169,23 @@ export const outboundAsk = z.discriminatedUnion('type', [
   /** A chunk for the endpoint's caller. Answered when there is room for the next chunk. */
   z.object({ type: z.literal('chunk'), chunk: sentChunk }),
   /**
-   * A run that cannot restart is about to update the key. The scheduler answers with `executor.locked` when
-   * the run has its lock.
+   * A run that cannot restart is about to use these keys or ranges. The scheduler answers with `executor.locked`
+   * when the run has their locks.
    */
-  z.object({ type: z.literal('lock'), key: z.string() }),
+  z.object({
+    type: z.literal('lock'),
+    key: z.string(),
+    moreKeys: z.array(z.string()).optional(),
+    /** The run will only read them. */
+    isShared: z.literal(true).optional(),
+  }),
+  /**
+   * Ends a read-only transaction within the attempt: validates these reads, if any, and releases the run's locks.
+   * Answered with `executor.locked`, unless the attempt ends.
+   */
+  z.object({ type: z.literal('end-reads'), reads: dependencies }),
+  /** The call keeps reading these versions again. If one is stale, the attempt restarts. Not answered. */
+  z.object({ type: z.literal('reread'), reads: dependencies }),
   /** A shielded node is about to begin, and waits for `executor.noted`. May arrive more than once. */
   z.object({ type: z.literal('shield') }),
   /** A call that made an unsafe request is returning this JSON text, and waits for `executor.noted`. */

@@ -12,11 +12,13 @@ import {
   commitIdOf,
   type Dependencies,
   type Failure,
+  hasChanges,
   hasSeen,
   InFlightMap,
   isCausal,
   isValidating,
   type Key,
+  levelTraits,
   must,
   qualify,
   type Session,
@@ -54,6 +56,7 @@ import { ownerOfRead, validateReads } from '../../messaging/validate-reads.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { ownRecordOf, withValidation } from './validated-commit.ts';
 import { keepsLocks, mayRestart } from '../state/external-effects.ts';
+import { lookBack } from './look-back.ts';
 
 type WritesByKey = ReadonlyMap<Key, Capsule>;
 
@@ -128,6 +131,20 @@ export interface CommitsOptions {
   /** Called when validation fails because a version in `seen` is no longer current. */
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
   /**
+   * Called instead of `onRefused` for an attempt that writes nothing, if its versions were never current together.
+   * `newer` has the durable versions of the keys that have changed.
+   */
+  readonly onStale: (
+    invocation: Invocation,
+    stale: {
+      readonly conflict: Conflict;
+      readonly seen: Dependencies;
+      readonly newer: Dependencies;
+    },
+  ) => void;
+  /** Whether the attempt may have read values that were not durable. */
+  readonly hasEarlyValues: (invocation: Invocation) => boolean;
+  /**
    * Called when the request already has a stored answer, from another invocation or from this invocation on
    * another machine.
    */
@@ -168,8 +185,8 @@ export class Commits {
   }
 
   /**
-   * Validates the reads of an attempt that has nothing to commit. Calls `then` on success, and `onRefused` on
-   * a conflict.
+   * Validates the reads of an attempt that has nothing to commit. Calls `then` on success, and otherwise ends the
+   * attempt.
    */
   whenValid(invocation: Invocation, seen: Dependencies | undefined, then: () => void): void {
     if (seen === undefined) {
@@ -177,8 +194,35 @@ export class Commits {
       return;
     }
     this.validate(seen, (failure) =>
-      failure === undefined ? then() : this.#onFailure(invocation, failure, seen),
+      failure === undefined ? then() : this.#onReadsRefused(invocation, failure, seen, then),
     );
+  }
+
+  /**
+   * A transaction that writes nothing still passes if its versions were current together at some instant since
+   * the run began. That instant is its place in the serial order.
+   */
+  #onReadsRefused(
+    invocation: Invocation,
+    failure: Failure,
+    seen: Dependencies,
+    then: () => void,
+  ): void {
+    const { hasEarlyValues, onStale, isAlive } = this.#options;
+    const { level, time, externalEffects } = invocation;
+    const attempt = attemptOf(invocation);
+    if (!isAlive(attempt)) return;
+    if (!isConflict(failure) || !levelTraits[level].validatesAll || hasEarlyValues(invocation)) {
+      this.#onFailure(invocation, failure, seen);
+      return;
+    }
+    // A run that cannot restart reads from storage, so each of its versions was current when it was read.
+    const sinceUs = mayRestart(externalEffects) ? time.startedUs : -Infinity;
+    lookBack(this.#options, seen, sinceUs, (newer) => {
+      if (!isAlive(attempt)) return;
+      if (newer === undefined) then();
+      else onStale(invocation, { conflict: failure, seen, newer });
+    });
   }
 
   /** Asks storage whether these versions are still current. */
@@ -320,20 +364,20 @@ export class Commits {
   }
 
   /**
-   * Handles `cloud.commit()` by validating and committing the session, with the provisional `answer` if the
-   * request has an idempotency key. On success, the caches are notified before `then` runs.
+   * Handles `cloud.commit()` by committing the session if `seen` is current, with the provisional `answer` if
+   * the request has an idempotency key. On success, the caches are notified before `then` runs.
    */
   commitSoFar(
     invocation: Invocation,
     { session, attempt }: MessageOf<'scheduler.flush'>,
-    answer: InvocationAnswer | undefined,
+    {
+      answer,
+      seen,
+    }: { readonly answer: InvocationAnswer | undefined; readonly seen: Dependencies | undefined },
     then: (result: Pick<MessageOf<'storage.write-result'>, 'failure' | 'earlier'>) => void,
   ): void {
-    const seen = versionsToValidate(session);
-    const hasNotes = startNotesOf(invocation, session, this.#options.ports.clock) !== undefined;
-    if (answer === undefined && session.writes.size === 0 && !hasNotes) {
-      if (seen === undefined) then({});
-      else this.validate(seen, (failure) => then({ failure }));
+    if ((answer ?? seen) === undefined && !hasChanges(session)) {
+      then({});
       return;
     }
     const committed = writesToCommit(session);
@@ -415,8 +459,9 @@ export class Commits {
     writes: WritesByKey,
     { key, follows }: Pipelining,
     answer?: InvocationAnswer,
+    isValidated = false,
   ): void {
-    const seen = versionsToValidate(session);
+    const seen = isValidated ? undefined : versionsToValidate(session);
     const commit = this.#finalCommit({ invocation, session }, writes, seen, answer);
     // Only a single write at a causal level can be read early by other attempts.
     const id = isCausal(session.level) && writes.size === 1 ? attemptIdOf(session) : undefined;
@@ -433,6 +478,10 @@ export class Commits {
       ({ failure, earlier }) => {
         if (id !== undefined) this.#sent.delete(id);
         if (earlier !== undefined) this.#options.onEarlier(invocation, session, earlier);
+        else if (failure !== undefined && seen !== undefined && !hasChanges(session))
+          this.#onReadsRefused(invocation, failure, seen, () =>
+            this.#sendCommit({ invocation, session }, writes, { key, follows }, answer, true),
+          );
         else if (failure !== undefined) this.#onFailure(invocation, failure, seen);
         else {
           if (id !== undefined) this.#committed.add(id);
@@ -459,7 +508,11 @@ export class Commits {
     const next = this.#nextCommit(invocation, writes, answer);
     const plain = starts === undefined ? next : { ...next, starts };
     const conditions = conditionsOf({ invocation, session });
-    if (seen !== undefined) {
+    // A lone merge that has read nothing fits anywhere in the serial order, so a replica may take it. A key that
+    // is locked has no replicas.
+    const isForReplica =
+      seen?.size === 0 && isLoneMerge(session) && this.#options.routes.of(writes) !== undefined;
+    if (seen !== undefined && !isForReplica) {
       const commit = withValidation({ ...plain, conditions }, session, seen, {
         validatedBy: lockHolderOf(invocation),
         ...(!mayRestart(invocation.externalEffects) && { isFinal: true }),
@@ -604,6 +657,11 @@ function conditionsOf({ invocation, session }: Complete): Map<Key, WriteConditio
     (conditions ??= new Map()).set(key, { ifAllSeen: true });
   }
   return conditions;
+}
+
+function isLoneMerge({ writes, starts, commitsAfter }: Session): boolean {
+  const [only] = writes.values();
+  return writes.size === 1 && only?.kind !== 'register' && (starts ?? commitsAfter) === undefined;
 }
 
 const attemptOf = ({ id, attempt }: Invocation): AttemptId =>

@@ -32,11 +32,15 @@ import type { InvocationAnswer } from '../../protocol/values/request-identity.ts
 import { type Invocation, lockHolderOf } from '../state/invocation.ts';
 import { pathBehind } from './deadlocks.ts';
 import { ownerOfRead } from '../../messaging/validate-reads.ts';
+import type { LockAdvice } from './lock-advice.ts';
+import type { SharedKeys } from './shared-keys.ts';
 
 interface RunLocksOptions {
   readonly ports: Ports;
   readonly ring: Ownership;
   readonly requests: Requests<StorageReply>;
+  readonly shared: SharedKeys;
+  readonly advice: LockAdvice;
   /**
    * Whether another machine could be running the same request. A single gateway never runs a request twice
    * concurrently.
@@ -172,10 +176,19 @@ export class RunLocks {
     });
   }
 
-  onBlocked({ request, key, behind }: MessageOf<'scheduler.blocked'>): void {
+  onBlocked({ request, key, behind, activity, isHolder }: MessageOf<'scheduler.blocked'>): void {
+    const { advice } = this.#options;
+    if (isHolder === true) {
+      const holder = this.#byRun
+        .values()
+        .find(({ asked }) => asked.values().some(({ message }) => message.request === request));
+      if (holder !== undefined) advice.factsOf(holder.invocation).awaited = key;
+      return;
+    }
     const locking = this.#blocked.get(request);
     const { wait, pending } = locking ?? {};
     if (locking === undefined || wait === undefined || pending?.message.request !== request) return;
+    if (activity !== undefined) advice.factsOf(locking.invocation).blocker = { key, activity };
     const self = { holder: pending.message.invocation, mayYield: wait.mayYield };
     const { path, isVictim } = pathBehind(self, behind);
     if (isVictim && wait.wasVictim === true) {
@@ -263,10 +276,14 @@ export class RunLocks {
     const sender = { from: SCHEDULER, invocation: lockHolderOf(invocation), ...manner };
     return [...byOwner]
       .toSorted(([a], [b]) => compareTexts(a, b))
-      .map(([owner, owned]) => ({
-        owner,
-        message: { type: 'storage.lock', request: requests.nextNumber(), ...sender, keys: owned },
-      }));
+      .map(([owner, owned]) => {
+        const shared = owned.filter((key) => this.#options.shared.has(invocation, key));
+        const asked = { ...sender, keys: owned, ...(shared.length > 0 && { shared }) };
+        return {
+          owner,
+          message: { type: 'storage.lock', request: requests.nextNumber(), ...asked },
+        };
+      });
   }
 
   /**
@@ -337,8 +354,13 @@ export class RunLocks {
 
   #renew(locking: Locking, except?: Ask): void {
     const waiters = locking.wait?.path;
+    const activity = this.#options.advice.activityOf(locking.invocation);
     for (const ask of [...locking.asked]) {
-      const message = waiters === undefined ? ask.message : { ...ask.message, waiters };
+      const message = {
+        ...ask.message,
+        ...(waiters && { waiters }),
+        ...(activity !== undefined && { activity }),
+      };
       if (ask !== except) this.#options.ports.transport.send(storageAddress(ask.owner), message);
     }
   }

@@ -10,6 +10,7 @@ import {
   type Dag,
   type Dependencies,
   type Key,
+  levelTraits,
   type NodeId,
   topNodeOf,
   type VectorClock,
@@ -21,15 +22,18 @@ import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import type { Commits } from '../commit/commits.ts';
 import type { RunLocks } from '../commit/run-locks.ts';
 import { isSequential } from '../state/contention.ts';
-import { mayRestart, overtakenWriters } from '../state/external-effects.ts';
+import { mayRestart, overtakenWriters, waitsForLocks } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
+import type { SharedKeys } from '../commit/shared-keys.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
+/** An unsafe request or a chunk, or the first message of a call. */
+type Passing = Outbound | MessageOf<'scheduler.effect'>;
 type Basis = NonNullable<Outbound['basis']>;
 
 /** Describes why an attempt did not pass the gate. */
 export interface Loss {
-  readonly before: 'a request' | 'a chunk';
+  readonly before: 'a request' | 'a chunk' | 'a message';
   /** The keys that the next attempt has to lock. */
   readonly keys: readonly Key[];
   /** Absent if storage did not reply in time. */
@@ -39,6 +43,7 @@ export interface Loss {
 export interface AttemptGateOptions {
   readonly timers: Timers;
   readonly locks: RunLocks;
+  readonly shared: SharedKeys;
   readonly commits: Commits;
   /** Called when two parallel calls of the attempt have both put this validated key. */
   readonly onSideBySide: (invocation: Invocation, key: Key) => void;
@@ -48,7 +53,7 @@ export interface AttemptGateOptions {
 }
 
 interface Held {
-  readonly message?: Outbound;
+  readonly message?: Passing;
   readonly run: () => void;
 }
 
@@ -91,13 +96,14 @@ export class AttemptGate {
   }
 
   /**
-   * Calls `send` when the unsafe request or the chunk may leave, in order behind all earlier output. `send`
-   * is never called if the attempt ends first. A request locks all validated keys, while a chunk locks only
-   * the written keys.
+   * Calls `send` when the unsafe request, chunk or message may leave, in order behind all earlier output. `send`
+   * is never called if the attempt ends first. All validated keys are locked, except that below
+   * `serializable` a chunk locks only the written keys.
    */
-  pass(message: Outbound, send: () => void): void {
-    const { basis, node, ask } = message;
-    const isRequest = ask.type === 'fetch';
+  pass(message: Passing, send: () => void): void {
+    const { basis, node } = message;
+    const isRequest = 'ask' in message && message.ask.type === 'fetch';
+    this.#options.shared.add(this.#invocation, basis?.shared);
     const sideBySide =
       basis && (isRequest ? this.#sideBySideKeyOf(basis, node) : basis.putSideBySide);
     if (sideBySide !== undefined) {
@@ -105,11 +111,13 @@ export class AttemptGate {
       return;
     }
     if (isRequest) this.#before = 'a request';
+    else if (!('ask' in message)) this.#before = 'a message';
+    const locksAll = isRequest || levelTraits[this.#invocation.level].validatesAll;
     for (const key of basis?.written.keys() ?? []) this.#writtenKeys.add(key);
     for (const [key, version] of basis?.validated ?? []) this.#note(key, version);
     for (const key of isRequest || basis !== undefined ? this.#unlocked : []) {
       const version = this.#seen.get(key);
-      if (version === undefined || !(isRequest || this.#writtenKeys.has(key))) continue;
+      if (version === undefined || !(locksAll || this.#writtenKeys.has(key))) continue;
       this.#unlocked.delete(key);
       this.#toLock.add(key);
       this.#toValidate.set(key, version);
@@ -124,6 +132,15 @@ export class AttemptGate {
   lock(keys: Iterable<Key>, then: (versions: Dependencies) => void): void {
     for (const key of keys) this.#toLock.add(key);
     this.#hold({ run: () => then(this.#granted) });
+  }
+
+  /** Like {@link pass}, for a commit after which the run keeps the locks of these keys. */
+  lockSeen(seen: Dependencies, then: () => void): void {
+    for (const [key, version] of seen) {
+      this.#note(key, version);
+      this.#toLock.add(key);
+    }
+    this.#hold({ run: then });
   }
 
   /** Drops the held request that this message aborts, and returns whether there was one. */
@@ -179,7 +196,8 @@ export class AttemptGate {
   #lose(conflict?: Conflict): void {
     const before = this.#before;
     const all = [...this.#seen.keys()];
-    const keys = all.filter((key) => before === 'a request' || this.#writtenKeys.has(key));
+    const locksAll = before === 'a request' || levelTraits[this.#invocation.level].validatesAll;
+    const keys = all.filter((key) => locksAll || this.#writtenKeys.has(key));
     this.#options.onLost(this.#invocation, {
       before,
       keys: (conflict ?? keys[0]) === undefined ? all : [...keys, ...(conflict?.rangeLocks ?? [])],
@@ -245,7 +263,7 @@ export class AttemptGate {
       for (const [key, version] of granted) this.#granted.set(key, version);
       onLocked();
     };
-    const isRestartable = mayRestart(invocation.externalEffects);
+    const isRestartable = !waitsForLocks(invocation.externalEffects);
     if (isRestartable) this.#cancelTimeout = timers.after(LOCK_STALL_MS, () => this.#lose());
     if (keys.size === 0) onLocked();
     else if (isRestartable) locks.takeIfFree(invocation, keys, onLocked);

@@ -6,6 +6,7 @@ import {
   emptySession,
   type ExecutorId,
   type FunctionDefinition,
+  levelTraits,
   must,
   type Schedule,
   type Session,
@@ -27,6 +28,7 @@ import { executorsOf, type Placement, workersOf } from '../state/placement.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { sendersInOrder } from '../state/external-effects.ts';
 import { addClocks } from '../../protocol/values/clock-readings.ts';
+import type { LockWait } from '../commit/lock-advice.ts';
 
 export interface DispatcherOptions {
   readonly ports: Ports;
@@ -53,6 +55,7 @@ export class Dispatcher {
   announce(
     { id, plan, request, level, attempt }: Invocation,
     { schedule: places }: Placement,
+    lock: LockWait,
   ): void {
     if (!request.trace) return;
     const schedule =
@@ -73,6 +76,7 @@ export class Dispatcher {
       ),
       cause: attempt.restart?.cause,
       heardFrom: attempt.restart?.heardFrom,
+      ...(lock && { lock }),
       ...(request.traceparent !== undefined && { traceparent: request.traceparent }),
     });
   }
@@ -155,6 +159,7 @@ export class Dispatcher {
         ...(request.firstRun !== undefined && { firstRun: request.firstRun }),
         nominalStartMs,
         seed: request.seed,
+        locksReads: levelTraits[level].validatesAll ? true : undefined,
         ...(clocks && { clocks }),
         ...(request.family !== undefined && { family: request.family }),
         ...(mayHaveSent(invocation) && { hasSent: true }),

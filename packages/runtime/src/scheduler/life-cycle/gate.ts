@@ -26,9 +26,11 @@
 import {
   type Dependencies,
   type Failure,
+  hasChanges,
   type InvocationId,
   type Key,
   levelTraits,
+  NO_DEPENDENCIES,
   type Session,
   versionsToValidate,
 } from '@stormglass/core';
@@ -38,17 +40,28 @@ import type { Cancel } from '../../ports/timers.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { type Conflict, isConflict } from '../../protocol/values/conflict.ts';
 import { attemptTagOf } from '../../protocol/values/keyed-requests.ts';
-import { isSafeRequest } from '../../protocol/values/outbound.ts';
+import { isSafeRequest, tracedPartsOf } from '../../protocol/values/outbound.ts';
 import type { InvocationAnswer } from '../../protocol/values/request-identity.ts';
 import { checkStartLimits } from '../commit/start-notes.ts';
-import { scheduleOf } from '../state/attempt.ts';
-import { type ExternalEffect, keepsLocks, mayRestart } from '../state/external-effects.ts';
-import { type Invocation, isSentAgain, judgeTermsOf, mayHaveSent } from '../state/invocation.ts';
+import { isInProgress, scheduleOf } from '../state/attempt.ts';
+import {
+  type ExternalEffect,
+  keepsLocks,
+  mayRestart,
+  waitsForLocks,
+} from '../state/external-effects.ts';
+import {
+  type Invocation,
+  isSentAgain,
+  judgeTermsOf,
+  mayHaveSent,
+} from '../state/invocation.ts';
 import type { Answers } from './answers.ts';
 import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
 import { markedAnswer } from './request-marks.ts';
 import { heldLockWarning, sequenceWarning, shieldWarning } from './run-warnings.ts';
 import { type Verdict, verdictOfUpdates } from './verdict.ts';
+import type { LockAdvice } from '../commit/lock-advice.ts';
 
 type Outbound = MessageOf<'scheduler.outbound'>;
 type Flush = MessageOf<'scheduler.flush'>;
@@ -56,6 +69,11 @@ type Flush = MessageOf<'scheduler.flush'>;
 interface GateOptions extends Omit<AttemptGateOptions, 'timers'> {
   readonly ports: Ports;
   readonly answers: Answers;
+  readonly advice: LockAdvice;
+  /** Called when the attempt has ended a read-only transaction, and released its locks. */
+  readonly onReadsEnded: (invocation: Invocation) => void;
+  /** Called when a version that the attempt keeps reading has been replaced. */
+  readonly onPolled: (invocation: Invocation, conflict: Conflict) => void;
   readonly onExternalEffect: (invocation: Invocation, effect: ExternalEffect) => void;
   /** Called when the run has given up its locks or its place in their queues, and its attempt continues. */
   readonly onUnlocked: (invocation: Invocation) => void;
@@ -102,19 +120,87 @@ export class Gate {
   }
 
   onOutbound(invocation: Invocation, message: Outbound): void {
-    const { ask, basis, from, request } = message;
-    if (ask.type === 'lock') {
-      this.#gateOf(invocation).lock([ask.key], (versions) => {
-        const version = versions.get(ask.key);
-        this.#options.ports.transport.send(from, { type: 'executor.locked', request, version });
+    const { ask, basis } = message;
+    if (ask.type === 'lock') this.#onLock(invocation, message, ask);
+    else if (ask.type === 'end-reads') this.#endReads(invocation, message, ask.reads);
+    else if (ask.type === 'reread') this.#onReread(invocation, message, ask.reads);
+    else this.#forward(invocation, message, basis !== undefined);
+  }
+
+  /** Allows a call's messages. At `serializable`, they wait for the locks of what they depend on. */
+  onEffect(invocation: Invocation, message: MessageOf<'scheduler.effect'>): void {
+    const { ports, onExternalEffect } = this.#options;
+    const { from, request, basis } = message;
+    const allow = (): void =>
+      ports.transport.send(from, { type: 'executor.effect-allowed', request });
+    if (basis === undefined || invocation.request.isDryRun === true) allow();
+    else
+      this.#gateOf(invocation).pass(message, () => {
+        onExternalEffect(invocation, { kind: 'message' });
+        allow();
       });
-      return;
-    }
+  }
+
+  #onLock(
+    invocation: Invocation,
+    { from, request }: Outbound,
+    { key, moreKeys = [], isShared }: Extract<Outbound['ask'], { type: 'lock' }>,
+  ): void {
+    const { ports, shared } = this.#options;
+    const keys = [key, ...moreKeys];
+    const reply = (versions: Dependencies): void => {
+      const more = moreKeys.flatMap((one) => {
+        const version = versions.get(one);
+        return version === undefined ? [] : [[one, version] as const];
+      });
+      const found = {
+        version: versions.get(key),
+        ...(more.length > 0 && { moreVersions: new Map(more) }),
+      };
+      ports.transport.send(from, { type: 'executor.locked', request, ...found });
+    };
+    if (isShared === true) shared.add(invocation, keys);
+    if (invocation.request.isDryRun === true) reply(NO_DEPENDENCIES);
+    else this.#gateOf(invocation).lock(keys, reply);
+  }
+
+  /** Ends a read-only transaction, once the output that depends on its locks has left. */
+  #endReads(invocation: Invocation, message: Outbound, reads: Dependencies): void {
+    const { ports, commits, locks, shared, onReadsEnded } = this.#options;
+    const { attempt, request } = invocation;
+    if (this.defersResult(invocation, () => this.#endReads(invocation, message, reads))) return;
+    commits.whenCommitted(invocation, message, () =>
+      commits.whenValid(invocation, request.isDryRun === true ? undefined : reads, () => {
+        if (!isInProgress(attempt)) return;
+        this.forget(invocation);
+        locks.release(invocation.id);
+        shared.forget(invocation);
+        onReadsEnded(invocation);
+        ports.transport.send(message.from, { type: 'executor.locked', request: message.request });
+      }),
+    );
+  }
+
+  #onReread(invocation: Invocation, message: Outbound, reads: Dependencies): void {
+    const { commits, onPolled } = this.#options;
+    const { attempt } = invocation;
+    commits.whenCommitted(invocation, message, () =>
+      commits.validate(reads, (failure) => {
+        const isChanged =
+          failure !== undefined && isConflict(failure) && failure.because === 'changed';
+        if (isChanged && isInProgress(attempt) && !waitsForLocks(invocation.externalEffects))
+          onPolled(invocation, failure);
+      }),
+    );
+  }
+
+  #forward(invocation: Invocation, message: Outbound, hasBasis: boolean): void {
+    const { ask } = message;
     this.#options.onExternalEffect(invocation, { kind: 'question' });
     if (ask.type === 'shield')
       this.#options.onExternalEffect(invocation, { kind: 'shield', path: message.node });
     // A dry run commits nothing, so it must not delay other runs.
-    const needsGate = basis !== undefined && invocation.request.isDryRun !== true;
+    const needsGate = hasBasis && invocation.request.isDryRun !== true;
     const gate = needsGate ? this.#gateOf(invocation) : this.#gates.get(invocation.id);
     if (gate !== undefined && isExternalEffect(message))
       gate.pass(message, () => this.#send(invocation, message));
@@ -143,7 +229,7 @@ export class Gate {
   ): void {
     const isValidated = (key: Key): boolean =>
       levelTraits[level].validatesAll || validated?.has(key) === true;
-    if (!mayRestart(invocation.externalEffects))
+    if (waitsForLocks(invocation.externalEffects))
       this.#gateOf(invocation).lock(writes.keys().filter(isValidated), then);
     else if (!this.defersResult(invocation, then)) then();
   }
@@ -264,7 +350,7 @@ export class Gate {
    * read are committed, so that it cannot reveal a write that is later lost.
    */
   #send(invocation: Invocation, message: Outbound): void {
-    const { ports, commits, onExternalEffect } = this.#options;
+    const { ports, commits, locks, advice, onExternalEffect } = this.#options;
     const { request, from, attempt, node, ask } = message;
     const { from: gateway, space, trace, hold } = invocation.request;
     commits.whenCommitted(invocation, message, () => {
@@ -277,6 +363,12 @@ export class Gate {
           writtenBy: message.basis?.writtenBy,
           clocks: ask.clocks,
         });
+      if (isUnsafe && locks.has(invocation.id)) {
+        const { id, plan } = invocation;
+        const sent = `${ask.fetch.method} ${tracedPartsOf(ask.fetch).url}`;
+        advice.factsOf(invocation).activity =
+          `run ${id} of ${plan.label.replace('function:', '')}, after it sent ${sent}`;
+      }
       if (ask.type === 'chunk') {
         onExternalEffect(invocation, { kind: 'response' });
         this.#watchLocks(invocation, node);
@@ -315,6 +407,7 @@ export class Gate {
   #onCommit(invocation: Invocation, message: Flush): void {
     const { commits, onVerdict } = this.#options;
     const { session, flush } = message;
+    const { attempt } = invocation;
     const status = invocation.attempt.commits.commitStatusOf(flush);
     if (status === 'done') commits.replyToFlush(message, undefined);
     if (status !== 'new') return;
@@ -324,13 +417,37 @@ export class Gate {
       verdictOfUpdates(invocation, session) ?? (tooMany && { type: 'fail', failure: tooMany });
     if (verdict !== undefined) onVerdict(invocation, verdict, session);
     else {
-      this.lockForCommit(invocation, session, () =>
-        commits.whenCommitted(invocation, session, () => this.#commit(invocation, message)),
+      const seen = versionsToValidate(session);
+      const commit = (): void =>
+        hasChanges(session)
+          ? this.#commit(invocation, message, seen)
+          : commits.whenValid(invocation, seen, () => {
+              if (isInProgress(attempt)) this.#commit(invocation, message, undefined);
+            });
+      this.#keepReads(invocation, message, () =>
+        this.lockForCommit(invocation, session, () =>
+          commits.whenCommitted(invocation, session, commit),
+        ),
       );
     }
   }
 
-  #commit(invocation: Invocation, message: Flush): void {
+  /** Locks the keys that the session has only read and that the run may write after this commit. */
+  #keepReads(invocation: Invocation, { session, keepsReads }: Flush, then: () => void): void {
+    const { shared, onExternalEffect } = this.#options;
+    const seen = keepsReads === true ? versionsToValidate(session) : undefined;
+    const kept = new Map(
+      seen?.entries().filter(([key]) => !session.writes.has(key) && !shared.has(invocation, key)),
+    );
+    if (kept.size === 0) then();
+    else
+      this.#gateOf(invocation).lockSeen(kept, () => {
+        onExternalEffect(invocation, { kind: 'kept-reads' });
+        then();
+      });
+  }
+
+  #commit(invocation: Invocation, message: Flush, seen: Dependencies | undefined): void {
     const { ports, commits, answers, onExternalEffect, onEarlier, onRefused, onVerdict } =
       this.#options;
     const { id, request, externalEffects } = invocation;
@@ -342,14 +459,13 @@ export class Gate {
     const deferred: (() => void)[] = [];
     this.#committing.set(id, deferred);
     const answer = request.identity && answers.ofCommit(invocation, commit, session);
-    commits.commitSoFar(invocation, message, answer, ({ failure, earlier }) => {
+    commits.commitSoFar(invocation, message, { answer, seen }, ({ failure, earlier }) => {
       this.#committing.delete(id);
       // After `unavailable`, the commit may or may not have taken effect, so assume that it has.
       if (earlier === undefined && (failure === undefined || failure.type === 'unavailable')) {
         invocation.attempt.commits.endCommit(message, session);
         onExternalEffect(invocation, { kind: 'commit', commit });
       }
-      const seen = failure && versionsToValidate(session);
       if (earlier !== undefined) onEarlier(invocation, session, earlier);
       else if (failure === undefined) this.#onCommitted(invocation, message);
       else if (seen !== undefined && isConflict(failure)) onRefused(invocation, failure, seen);
@@ -363,7 +479,8 @@ export class Gate {
     const { id, request } = invocation;
     const { attempt, node, session, line } = message;
     this.forget(invocation);
-    locks.release(id);
+    if (message.keepsReads !== true || invocation.externalEffects.keepsReads !== true)
+      locks.release(id);
     if (request.trace) {
       const counts = { writes: session.writes.size, starts: session.starts?.size ?? 0 };
       const { worker = '', executor } = scheduleOf(invocation.attempt).get(node) ?? {};

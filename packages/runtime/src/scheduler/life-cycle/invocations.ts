@@ -28,7 +28,12 @@ import {
   versionsToValidate,
   type WorkerId,
 } from '@stormglass/core';
-import { ENDED_ATTEMPTS_MAX, LOCK_PROBE_MS, WAIT_STALL_MS } from '../../limits.ts';
+import {
+  ENDED_ATTEMPTS_MAX,
+  LOCK_FREE_RESTARTS_MAX,
+  LOCK_PROBE_MS,
+  WAIT_STALL_MS,
+} from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
@@ -58,6 +63,7 @@ import {
   afterEarlyRestart,
   afterLoss,
   afterSideBySide,
+  afterStaleAttempt,
   isSequential,
   type LostValidations,
   withoutLocks,
@@ -104,7 +110,9 @@ import { type Judgement, judgeTimeout, type Occasion } from './judge-timeout.ts'
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
 import {
   causeOfConflict,
+  causeOfPolling,
   causeOfSideBySide,
+  causeOfStaleRead,
   failureOfLosses,
   isLateForLocks,
   lateForLocks,
@@ -117,6 +125,7 @@ import { closeParts, type InvocationsOptions, makeParts, type Parts } from './pa
 import { SpaceTurns } from './space-turns.ts';
 import { afterShield } from './pending-cancellation.ts';
 import { type CommitWay, commitWayOf, type Verdict, verdictOf } from './verdict.ts';
+import type { CommitsOptions } from '../commit/commits.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -192,6 +201,9 @@ export class Invocations {
       noteExternalEffect: this.#noteExternalEffect.bind(this),
       reject: this.#reject.bind(this),
       onRefused: this.#onRefused.bind(this),
+      onStale: this.#onStale.bind(this),
+      onPolled: this.#onPolled.bind(this),
+      onReadsEnded: this.#onReadsEnded.bind(this),
       onLostAtGate: this.#onLostAtGate.bind(this),
       onEarlyDurable: this.#require.bind(this),
       dropPrediction: this.#dropPrediction.bind(this),
@@ -270,7 +282,12 @@ export class Invocations {
   take(request: MessageOf<'scheduler.invoke'>, terms: InvocationTerms): void {
     const entry = entryOf(request, terms, this.running, this.#admissionOptions);
     if (entry.type === 'refuse') {
-      refuse(request, entry.failure, this.#ports, entry.reason);
+      refuse(
+        request,
+        this.#parts.advice.explain(entry.failure, terms.plan),
+        this.#ports,
+        entry.reason,
+      );
       this.#failWaiting(entry.excess, () => entry.failure);
       return;
     }
@@ -362,7 +379,7 @@ export class Invocations {
     // The running time counts from here, which brings the deadline forward.
     else if (Number.isFinite(plan.limits.runningMs) || functionQueue.isAccepted)
       this.#parts.watch.begin(invocation);
-    this.#parts.dispatcher.announce(invocation, placement);
+    this.#parts.dispatcher.announce(invocation, placement, this.#parts.advice.takeWait(invocation));
     if (conflictKeys.size > 0) this.#parts.dispatcher.pin(invocation, placement);
     else if (invocation.contention.lost === undefined)
       this.#parts.dispatcher.start(invocation, placement, {});
@@ -533,11 +550,11 @@ export class Invocations {
         if (isExternalEffect(message)) this.#settlePrediction(invocation, message.basis?.validated);
         this.gate.onOutbound(invocation, message);
         break;
-      case 'scheduler.effect': {
-        const { from, request } = message;
-        this.#ports.transport.send(from, { type: 'executor.effect-allowed', request });
+      case 'scheduler.effect':
+        if (message.basis !== undefined)
+          this.#settlePrediction(invocation, message.basis.validated);
+        this.gate.onEffect(invocation, message);
         break;
-      }
     }
   }
 
@@ -626,8 +643,15 @@ export class Invocations {
       return;
     }
     const { attempt, request } = invocation;
-    const { early, predictions } = this.#parts;
+    const { early, predictions, shared, advice } = this.#parts;
     predictions.onResult(invocation, () => versionsToValidate(session), session.writes);
+    const contended = invocation.contention.lost?.key;
+    if (
+      contended !== undefined &&
+      (session.reads.has(contended) || session.validated?.has(contended) === true) &&
+      !shared.has(invocation, contended)
+    )
+      advice.onResult(invocation, contended, session.writes.has(contended));
     const way = commitWayOf(invocation, this.locks.has(invocation.id));
     const isKept = way.type !== 'dry-run' && way.type !== 'drop';
     const saves = isKept && (hasChanges(session) || request.identity !== undefined);
@@ -733,6 +757,42 @@ export class Invocations {
     );
   }
 
+  /** Restarts an attempt that writes nothing with newer versions, at first without locks. */
+  #onStale(
+    invocation: Owned,
+    { conflict, seen, newer }: Parameters<CommitsOptions['onStale']>[1],
+  ): void {
+    const { lost, staleAttempts = 0 } = invocation.contention;
+    const isPatient =
+      staleAttempts < LOCK_FREE_RESTARTS_MAX && (lost === undefined || lost.isPredicted === true);
+    invocation.contention = afterStaleAttempt(invocation.contention);
+    if (!isPatient) {
+      this.#onRefused(invocation, conflict, seen);
+      return;
+    }
+    if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
+    this.#require(invocation, newer);
+    this.#restart(invocation, {
+      cause: 'interference',
+      reason: lostReason(causeOfStaleRead(conflict)),
+    });
+  }
+
+  #onPolled(invocation: Owned, conflict: Conflict): void {
+    if (conflict.rangeLocks === undefined)
+      this.#require(invocation, new Map([[conflict.key, conflict.found]]));
+    this.#restart(invocation, {
+      cause: 'interference',
+      reason: lostReason(causeOfPolling(conflict)),
+    });
+  }
+
+  #onReadsEnded(invocation: Owned): void {
+    invocation.contention = withoutLocks(invocation.contention);
+    this.#parts.predictions.leave(invocation);
+    this.#parts.convoys.leave(invocation);
+  }
+
   #onLostAtGate(invocation: Owned, { before, keys, conflict }: Loss): void {
     const reason = reasonOfHeldEffect(conflict);
     if (!mayRestart(invocation.externalEffects)) {
@@ -755,7 +815,15 @@ export class Invocations {
   /** @param isLocked whether the run keeps its locks across the restart */
   #onLostValidation(invocation: Owned, cause: string, isLocked: boolean): void {
     const lost = must(invocation.contention.lost, 'the run has lost');
-    this.#parts.predictions.onLost(invocation, lost);
+    const { predictions, shared } = this.#parts;
+    // Predict no locks for keys that are only read, or later readers would wait without need.
+    const keys = new Set(lost.keys.values().filter((key) => !shared.has(invocation, key)));
+    if (
+      invocation.contention.staleAttempts === undefined &&
+      keys.size > 0 &&
+      !shared.has(invocation, lost.key)
+    )
+      predictions.onLost(invocation, { ...lost, keys });
     const failure = failureOfLosses(invocation, lost);
     const reason = lostReason(cause);
     if (failure !== undefined) this.#fail(invocation, failure);
@@ -779,6 +847,7 @@ export class Invocations {
 
   #beginWithLocks(invocation: Owned, lost: LostValidations): void {
     invocation.attempt.state = { status: 'locking' };
+    this.#parts.advice.factsOf(invocation).sinceUs = this.#ports.clock.nowUs();
     this.#parts.watch.begin(invocation);
     // Restarting an attempt with early values releases its locks. A run that has kept its locks must not lose
     // them, so it does not read early.
@@ -1123,7 +1192,11 @@ export class Invocations {
       failure.type === 'timeout' ? this.#judge(invocation, { kind: 'failure' }) : undefined;
     const cause = failureAfter(
       invocation.externalEffects,
-      judged?.type === 'fail' ? judged.failure : failure,
+      this.#parts.advice.explain(
+        judged?.type === 'fail' ? judged.failure : failure,
+        invocation.plan,
+        invocation,
+      ),
     );
     if (this.#holdsFailure(invocation, cause)) return;
     this.#placer.shares.onOutcome(invocation, cause);

@@ -34,6 +34,12 @@ const reasonOfConflict = ({ key, because, rangeLocks }: Conflict): string =>
 export const causeOfConflict = (conflict: Conflict): string =>
   `Its commit was refused: ${reasonOfConflict(conflict)}.`;
 
+export const causeOfStaleRead = (conflict: Conflict): string =>
+  `It read an outdated value: ${reasonOfConflict(conflict)}.`;
+
+export const causeOfPolling = (conflict: Conflict): string =>
+  `It kept reading the same value, and ${reasonOfConflict(conflict)}.`;
+
 /** @param conflict absent if storage did not reply in time */
 export const reasonOfHeldEffect = (conflict: Conflict | undefined): string =>
   conflict === undefined ? 'its keys could not be locked immediately' : reasonOfConflict(conflict);
@@ -65,8 +71,8 @@ const gaveUp = (count: number, key: Key): Failure => ({
   key,
   detail:
     `The run failed validation ${count} times, most recently on ${quoted(key)}, and ` +
-    "committed nothing. Try again. Plain writes do not wait for locks, so make the key's " +
-    'other writers use cloud.update too.',
+    'committed nothing. Try again. A run that states a weaker level does not wait for locks, so run the ' +
+    "key's other writers at serializable, or make them use cloud.update.",
 });
 
 /** Returns a failure if the run has lost too many validations to restart. */

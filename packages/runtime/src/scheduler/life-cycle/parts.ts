@@ -33,7 +33,7 @@ import type { FunctionQueue } from '../queue/function-queue.ts';
 import { RunQueue } from '../queue/run-queue.ts';
 import type { Registries } from '../registry/registry.ts';
 import { isDecided } from '../state/attempt.ts';
-import { brokenBy, type ExternalEffect } from '../state/external-effects.ts';
+import { brokenBy, type ExternalEffect, mayRestart } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import type { Restart } from '../state/restarts.ts';
 import type { Merging } from '../state/sink-results.ts';
@@ -48,6 +48,8 @@ import { OwnFaults } from './own-faults.ts';
 import { Rendezvous } from './rendezvous.ts';
 import { RetiredVersions } from './retired-versions.ts';
 import type { Verdict } from './verdict.ts';
+import { LockAdvice } from '../commit/lock-advice.ts';
+import { SharedKeys } from '../commit/shared-keys.ts';
 
 export interface InvocationsOptions {
   readonly ports: Ports;
@@ -86,6 +88,9 @@ interface LifeCycle {
   readonly noteExternalEffect: (invocation: Invocation, effect: ExternalEffect) => void;
   readonly reject: (invocation: Invocation, verdict: Verdict, session: Session) => void;
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
+  readonly onStale: CommitsOptions['onStale'];
+  readonly onPolled: (invocation: Invocation, conflict: Conflict) => void;
+  readonly onReadsEnded: (invocation: Invocation) => void;
   readonly onLostAtGate: (invocation: Invocation, loss: Loss) => void;
   readonly onEarlyDurable: (invocation: Invocation, versions: Dependencies) => void;
   readonly dropPrediction: (invocation: Invocation) => void;
@@ -105,6 +110,8 @@ export interface Parts {
   readonly watch: AttemptWatch;
   readonly gate: Gate;
   readonly locks: RunLocks;
+  readonly shared: SharedKeys;
+  readonly advice: LockAdvice;
   readonly predictions: LockPredictions;
   readonly convoys: Convoys;
   readonly early: EarlyReads;
@@ -149,7 +156,11 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     hasEngine: ordinalBase > 0,
     machine: options.machine,
   });
+  const shared = new SharedKeys(ports);
+  const advice = new LockAdvice(ports.clock);
   const locks = new RunLocks({
+    shared,
+    advice,
     ports,
     ring,
     requests,
@@ -161,7 +172,7 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
         cycle.endAsEarlier(invocation, [], earlier);
     },
   });
-  const commits = new Commits({
+  const commits: Commits = new Commits({
     ports,
     ring,
     routes: options.routes,
@@ -175,6 +186,8 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     onCommitted: cycle.succeed,
     onFailed: cycle.fail,
     onRefused: cycle.onRefused,
+    onStale: cycle.onStale,
+    hasEarlyValues: (invocation) => early.has(invocation),
     onEarlier,
     onLost: (invocation) => cycle.restart(invocation, LOST_EARLY_READ),
   });
@@ -202,12 +215,18 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     locks,
     commits,
     answers,
+    shared,
+    advice,
+    onReadsEnded: cycle.onReadsEnded,
+    onPolled: cycle.onPolled,
     onExternalEffect: cycle.noteExternalEffect,
     onUnlocked,
     onSideBySide: cycle.runInSequence,
     onLost: cycle.onLostAtGate,
     onDeadlock: (invocation, key) =>
-      cycle.fail(invocation, brokenBy(invocation.externalEffects, causeOfDeadlock(key))),
+      mayRestart(invocation.externalEffects)
+        ? cycle.restart(invocation, { cause: 'deadlock', reason: lostReason(causeOfDeadlock(key)) })
+        : cycle.fail(invocation, brokenBy(invocation.externalEffects, causeOfDeadlock(key))),
     onVerdict: cycle.reject,
     onRefused: cycle.onRefused,
     onEarlier,
@@ -227,6 +246,8 @@ export function makeParts(options: InvocationsOptions, cycle: LifeCycle): Parts 
     watch,
     gate,
     locks,
+    shared,
+    advice,
     predictions,
     convoys,
     early,

@@ -15,7 +15,7 @@ import {
 import { lengthOfGiven } from '../../protocol/values/given.ts';
 import { reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { checkStartLimits } from '../commit/start-notes.ts';
-import { mayRestart } from '../state/external-effects.ts';
+import { waitsForLocks } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
 import { dropsWrites, failureOfMissingId, rollbackOf } from './error-responses.ts';
@@ -79,7 +79,7 @@ export type CommitWay =
   | { readonly type: 'commit' | 'dry-run' }
   /** The run's endpoint responded with a 4xx status and is configured to drop the writes in that case. */
   | { readonly type: 'drop' }
-  /** The run cannot restart, so it locks its keys before committing. */
+  /** The run must not restart, so it locks its keys before committing. */
   | { readonly type: 'lock' }
   /** The run waits until the runs that were started with it have finished their work. */
   | { readonly type: 'together'; readonly others: readonly InvocationId[] };
@@ -90,7 +90,7 @@ export function commitWayOf(invocation: Invocation, hasLocks: boolean): CommitWa
   const { isDryRun, startedWith: others } = invocation.request;
   if (isDryRun === true) return { type: 'dry-run' };
   if (dropsWrites(invocation)) return { type: 'drop' };
-  if (!mayRestart(invocation.externalEffects)) return { type: 'lock' };
+  if (waitsForLocks(invocation.externalEffects)) return { type: 'lock' };
   // The others may be waiting for a lock that this run holds.
   return others === undefined || hasLocks ? AT_ONCE : { type: 'together', others };
 }

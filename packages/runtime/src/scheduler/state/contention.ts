@@ -29,6 +29,8 @@ export interface Contention {
   readonly sideBySideKey?: Key;
   /** An attempt with early values had to restart, so later attempts wait for durable values. */
   readonly waitsForSaves?: true;
+  /** The number of restarts without locks, after attempts that wrote nothing and read stale versions. */
+  readonly staleAttempts?: number;
 }
 
 export const UNCONTENDED: Contention = {};
@@ -39,6 +41,11 @@ export const isSequential = ({ sideBySideKey }: Contention): boolean => sideBySi
 export const afterSideBySide = (before: Contention, sideBySideKey: Key): Contention => ({
   ...before,
   sideBySideKey,
+});
+
+export const afterStaleAttempt = (before: Contention): Contention => ({
+  ...before,
+  staleAttempts: (before.staleAttempts ?? 0) + 1,
 });
 
 export const afterEarlyRestart = (before: Contention): Contention => ({

@@ -25,6 +25,10 @@ export interface ExternalEffects {
   readonly clocks?: CallClocks;
   /** A part of the response, or the flush before it, has left. */
   readonly hasResponded?: true;
+  /** A message has left a run at `serializable`. A restart would send it again. */
+  readonly hasSentMessage?: true;
+  /** The run has committed before an early response, and keeps the locks of the keys that it had only read. */
+  readonly keepsReads?: true;
   /** The run's latest `cloud.commit()`, as its provisional answer names it. */
   readonly commit?: { readonly id: string; readonly number: number };
   /** The first shielded node that an attempt has begun. A cancellation then waits for the segment's end. */
@@ -33,6 +37,7 @@ export interface ExternalEffects {
 
 export type ExternalEffect =
   | { readonly kind: 'effect' | 'question' | 'response' | 'cancellation' }
+  | { readonly kind: 'message' | 'kept-reads' }
   | { readonly kind: 'shield'; readonly path: string }
   | {
       readonly kind: 'request';
@@ -56,6 +61,10 @@ export function afterExternalEffect(
       return before.usesGateway ? before : { ...before, usesGateway: true };
     case 'response':
       return before.hasResponded ? before : { ...before, hasResponded: true };
+    case 'message':
+      return before.hasSentMessage ? before : { ...before, hasSentMessage: true };
+    case 'kept-reads':
+      return { ...before, keepsReads: true };
     case 'shield':
       return before.shield ? before : { ...before, shield: { path: effect.path } };
     case 'cancellation':
@@ -87,12 +96,17 @@ export function afterExternalEffect(
 export const mayRestart = ({ hasResponded, commit }: ExternalEffects): boolean =>
   hasResponded === undefined && commit === undefined;
 
+/** Whether the run's calls wait for locks, because a restart is impossible or would repeat a message. */
+export const waitsForLocks = (externalEffects: ExternalEffects): boolean =>
+  externalEffects.hasSentMessage === true || !mayRestart(externalEffects);
+
 /**
  * Whether an external effect depends on the run's updates. If so, the run keeps their locks until they
  * commit.
  */
 export const keepsLocks = (externalEffects: ExternalEffects): boolean =>
-  externalEffects.senders !== undefined || !mayRestart(externalEffects);
+  (externalEffects.senders ?? externalEffects.keepsReads) !== undefined ||
+  waitsForLocks(externalEffects);
 
 /**
  * The order in which a sequential attempt starts its calls. Senders from later attempts come first, since the

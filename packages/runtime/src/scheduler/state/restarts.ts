@@ -35,11 +35,13 @@ export const RESTART_RULES = {
   excuse: { isCounted: false, time: 'excused', locks: 'kept', needsTimer: true },
   /**
    * Parallel writes to one key, an early read of a write that was lost, a key that was deleted in the
-   * meantime, or a response that went to the wrong call.
+   * meantime, a response that went to the wrong call, or a stale read in an attempt that writes nothing or polls.
    */
   interference: { isCounted: false, time: 'spent', locks: 'kept', needsTimer: true },
   /** A lost validation, at the commit or at the gate. `LOST_VALIDATIONS_MAX` limits these. */
   validation: { isCounted: false, time: 'spent', locks: 'taken' },
+  /** The run waited for a lock after it had sent a message, and was chosen to break a deadlock. */
+  deadlock: { isCounted: true, time: 'spent', locks: 'released' },
   /** A move to another worker. */
   move: { isCounted: false, time: 'spent', locks: 'kept' },
   /** Locks are released, because a lock grant carries versions, which are not valid across a compaction. */

@@ -16,8 +16,11 @@
  * Validation alone decides whether a commit is correct; a lock only decides whose turn it is. Locks can
  * therefore live in memory, and lapse after `LOCK_TTL_MS` unless they are renewed.
  *
- * Invariant: a holder is first in the queue of each of its keys. A request enters the queues of all its
- * keys in one step, so two requests are in the same order in every queue that they share, and cannot wait
+ * Runs that will not write a key share its lock.
+ *
+ * Invariant: a holder is first in the queue of each of its keys, or shares the key with all that are before
+ * it. A request enters the queues of all its keys in one step,
+ * so two requests are in the same order in every queue that they share, and cannot wait
  * for each other on this node. Runs ask the nodes in one fixed order, which extends this to the cluster. (A
  * run that cannot restart takes its locks one by one, and the scheduler detects its deadlocks.) The tries
  * of one request share a place, since only one of them can commit.
@@ -29,7 +32,7 @@ import { assert, isRangeName, type Key } from '@stormglass/core';
 import { LOCK_TTL_MS } from '../../limits.ts';
 import { RecentSet } from '../../messaging/recent-set.ts';
 import type { Cancel, Timers } from '../../ports/timers.ts';
-import type { LockWaiters } from '../../protocol/values/lock-waiters.ts';
+import { isWriteHolder, type LockWaiters } from '../../protocol/values/lock-waiters.ts';
 
 /** Large enough to remember an ended request for as long as a duplicate of it can be in transit. */
 const ENDED_MAX = 1_000;
@@ -40,6 +43,10 @@ export interface LockRequest {
   /** Identifies the lock holder. All tries of one request use the same holder. */
   readonly holder: string;
   readonly keys: readonly Key[];
+  /** The keys whose locks the run may hold together with other runs that only read them. */
+  readonly shared?: ReadonlySet<Key> | undefined;
+  /** The unsafe request that the holder is waiting for, to name in the errors of the runs behind it. */
+  readonly activity?: string | undefined;
   /** Set while the run waits for a lock, here or at another node. */
   readonly waiters?: LockWaiters | undefined;
   /** Called when the locks are granted, and again on each renewal, because a reply may be lost. */
@@ -52,10 +59,16 @@ interface Claim extends Pick<LockRequest, 'id' | 'onHeld'> {
 }
 
 /** A position in the queues of some keys. It is removed when its last claim ends. */
-interface Place extends Pick<LockRequest, 'holder' | 'keys'> {
+interface Place extends Pick<LockRequest, 'holder' | 'keys' | 'shared'> {
   readonly claims: Set<Claim>;
   isHeld: boolean;
   waiters?: LockWaiters | undefined;
+  activity?: string | undefined;
+}
+
+interface Blocker extends Pick<LockRequest, 'activity'> {
+  readonly key: Key;
+  readonly behind: LockWaiters;
 }
 
 export class KeyLocks {
@@ -73,15 +86,25 @@ export class KeyLocks {
     this.#timers = timers;
   }
 
-  holderOf(key: Key): string | undefined {
-    const first = this.#firstOf(key);
-    return first?.isHeld === true ? first.holder : undefined;
+  /**
+   * Whether another holder has the lock, so that `holder` must not write. The writes of the keys API do not
+   * exclude each other, since they read nothing.
+   */
+  isHeldAgainst(key: Key, holder: string): boolean {
+    if (!this.#queues.has(key)) return false;
+    return this.#headOf(key).some(
+      (place) =>
+        place.isHeld &&
+        place.holder !== holder &&
+        !(isWriteHolder(holder) && isWriteHolder(place.holder)),
+    );
   }
 
   lock(request: LockRequest): void {
     if (this.#ended.has(request.id)) return;
     const claim = this.#claims.get(request.id) ?? this.#claim(request);
     claim.place.waiters = request.waiters;
+    claim.place.activity = request.activity ?? claim.place.activity;
     claim.cancelLapse?.();
     claim.cancelLapse = this.#timers.after(LOCK_TTL_MS, () => this.#leave(claim));
     if (claim.place.isHeld) claim.onHeld();
@@ -96,20 +119,42 @@ export class KeyLocks {
     this.lock(request);
     const place = this.#claims.get(request.id)?.place;
     if (place?.isHeld === true) return undefined;
-    const taken = request.keys.find((key) => this.#firstOf(key) !== place);
+    const taken = request.keys.find((key) => place === undefined || !this.#isAtHead(place, key));
     this.unlock(request.id);
     return taken ?? request.keys[0];
   }
 
   /**
-   * Returns a key that the request is waiting for, and the chain of waiting runs that begins with the first
-   * run in that key's queue. Returns `undefined` if the request is not waiting.
+   * Returns a key that the request is waiting for, and the chain of waiting runs that begins with a run at the
+   * head of that key's queue. Returns `undefined` if the request is not waiting.
    */
-  blockerOf(id: string): { readonly key: Key; readonly behind: LockWaiters } | undefined {
+  blockerOf(id: string): Blocker | undefined {
     const place = this.#claims.get(id)?.place;
-    const taken = place?.keys.filter((key) => this.#firstOf(key) !== place) ?? [];
-    const key = taken.find((one) => this.#firstOf(one)?.waiters !== undefined) ?? taken[0];
-    return key === undefined ? undefined : { key, behind: this.#firstOf(key)?.waiters ?? [] };
+    const blockers = (place?.keys ?? [])
+      .filter((key) => place !== undefined && !this.#isAtHead(place, key))
+      .flatMap((key) =>
+        this.#headOf(key)
+          .map((head) => ({ key, head }))
+          .toArray(),
+      );
+    const leadsBack = ({ head }: (typeof blockers)[number]): boolean =>
+      head.waiters?.some(({ holder }) => holder === place?.holder) === true;
+    const blocker =
+      blockers.find(leadsBack) ?? blockers.find(({ head }) => head.waiters) ?? blockers[0];
+    if (blocker === undefined) return undefined;
+    const { waiters = [], activity } = blocker.head;
+    return { key: blocker.key, behind: waiters, ...(activity !== undefined && { activity }) };
+  }
+
+  /** Returns a key that the request holds and that another run is waiting for. */
+  awaitedKeyOf(id: string): Key | undefined {
+    const place = this.#claims.get(id)?.place;
+    const isAwaited = (key: Key): boolean =>
+      this.#queues
+        .get(key)
+        ?.values()
+        .some(({ isHeld }) => !isHeld) === true;
+    return place?.isHeld === true ? place.keys.find(isAwaited) : undefined;
   }
 
   unlock(id: string): void {
@@ -123,8 +168,9 @@ export class KeyLocks {
    * that two tries share is not released, because the other try would not learn that it had lost the locks.
    */
   releaseEarly(holder: string, key: Key): void {
-    const place = this.#firstOf(key);
-    if (place?.isHeld !== true || place.holder !== holder || place.claims.size > 1) return;
+    if (!this.#queues.has(key)) return;
+    const place = this.#headOf(key).find((one) => one.holder === holder);
+    if (place?.isHeld !== true || place.claims.size > 1) return;
     for (const { id } of [...place.claims]) this.unlock(id);
   }
 
@@ -142,8 +188,8 @@ export class KeyLocks {
     return claim;
   }
 
-  #enter({ holder, keys }: LockRequest): Place {
-    const place = { holder, keys, claims: new Set<Claim>(), isHeld: false };
+  #enter({ holder, keys, shared }: LockRequest): Place {
+    const place = { holder, keys, shared, claims: new Set<Claim>(), isHeld: false };
     this.#places.set(holder, place);
     for (const key of keys) {
       this.#queues.set(key, (this.#queues.get(key) ?? new Set<Place>()).add(place));
@@ -159,30 +205,41 @@ export class KeyLocks {
     place.claims.delete(claim);
     if (place.claims.size > 0) return;
     assert(
-      !place.isHeld || place.keys.every((key) => this.#firstOf(key) === place),
-      'a holder is first in the queue of each of its keys',
+      !place.isHeld || place.keys.every((key) => this.#isAtHead(place, key)),
+      'a holder is at the head of the queue of each of its keys',
     );
     if (this.#places.get(place.holder) === place) this.#places.delete(place.holder);
     const next = new Set<Place>();
     for (const key of place.keys) {
       this.#queues.get(key)?.delete(place);
-      const first = this.#firstOf(key);
-      if (first === undefined) {
+      if (this.#queues.get(key)?.size === 0) {
         this.#queues.delete(key);
         this.ranges.delete(key);
-      } else next.add(first);
+      }
+      for (const waiter of this.#headOf(key)) if (!waiter.isHeld) next.add(waiter);
     }
     for (const waiter of next) this.#grant(waiter);
   }
 
   #grant(place: Place): void {
-    if (place.isHeld || !place.keys.every((key) => this.#firstOf(key) === place)) return;
+    if (place.isHeld || !place.keys.every((key) => this.#isAtHead(place, key))) return;
     place.isHeld = true;
     place.waiters = undefined;
     for (const { onHeld } of [...place.claims]) onHeld();
   }
 
-  #firstOf(key: Key): Place | undefined {
-    return this.#queues.get(key)?.values().next().value;
+  #isAtHead(place: Place, key: Key): boolean {
+    return this.#headOf(key).some((one) => one === place);
+  }
+
+  /** The first place in the key's queue, and the places behind it that share the key with it. */
+  *#headOf(key: Key): Generator<Place, void> {
+    let isFirst = true;
+    for (const place of this.#queues.get(key) ?? []) {
+      const isShared = place.shared?.has(key) === true;
+      if (isFirst || isShared) yield place;
+      if (!isShared) return;
+      isFirst = false;
+    }
   }
 }

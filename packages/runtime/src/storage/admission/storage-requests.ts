@@ -41,6 +41,8 @@ export interface MergeRequest {
   readonly watch?: string | undefined;
   /** The id under which the writes were prepared, if they were. */
   readonly commit?: string | undefined;
+  /** With `commit`: when this node prepared the writes, if it knows. */
+  readonly preparedUs?: number | undefined;
   readonly trace: boolean;
   readonly route?: Route;
   /** The keys whose replicas the owner has collected for this merge. */
@@ -77,7 +79,8 @@ export interface PrepareRequest {
 /** Whether checking the condition needs the key's whole value, part of which may be at a replica. */
 export const needsWholeValue = (condition: WriteCondition | undefined): boolean =>
   condition !== undefined &&
-  (condition.validatedBy === undefined || condition.ifVersion !== undefined);
+  (condition.validatedBy === undefined ||
+    (condition.ifVersion ?? condition.ifMatch ?? condition.ifNoneMatch) !== undefined);
 
 /**
  * The lock holder named in a validated commit's conditions, or `undefined` if the commit keeps its locks

@@ -122,6 +122,8 @@ interface Promised {
   readonly validated: ReadonlySet<Key> | undefined;
   readonly holder: string | undefined;
   readonly bytes: number;
+  /** When the writes were prepared; `-Infinity` if that was in an earlier term. */
+  readonly preparedUs: number;
   onReleased?: (() => void)[];
 }
 
@@ -202,7 +204,8 @@ export class WriteAdmission {
       );
     }
     const holder = holderOf(offers.values().map(({ condition }) => condition));
-    this.#byCommit.set(commit, { keys: [...writes.keys()], validated, holder, bytes });
+    const preparedUs = isRestored ? -Infinity : this.#options.clock.nowUs();
+    this.#byCommit.set(commit, { keys: [...writes.keys()], validated, holder, bytes, preparedUs });
     this.#unsavedBytes += bytes;
     return undefined;
   }
@@ -228,6 +231,18 @@ export class WriteAdmission {
   /** The name under which a prepared commit may hold locks. */
   holderOf(commit: string): string | undefined {
     return this.#byCommit.get(commit)?.holder;
+  }
+
+  /** When the commit prepared its writes here; `-Infinity` if that is not known. */
+  preparedUsOf(commit: string): number {
+    return this.#byCommit.get(commit)?.preparedUs ?? -Infinity;
+  }
+
+  /** When the earliest of the key's prepared writes was prepared; `Infinity` if it has none. */
+  firstPreparedUs(key: Key): number {
+    const commits = this.#byKey.get(key);
+    if (commits === undefined) return Infinity;
+    return commits.keys().reduce((first, id) => Math.min(first, this.preparedUsOf(id)), Infinity);
   }
 
   /** Whether some commit has validated the key and prepared a write to it. */

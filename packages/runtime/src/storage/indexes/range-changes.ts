@@ -22,15 +22,19 @@ import {
   spaceOf,
   type StorageId,
   type VectorClock,
+  versionOf,
 } from '@stormglass/core';
 import type { WriteAdmission } from '../admission/write-admission.ts';
 import { isUserStoreKey, parseStoreKey, storeKeyOf } from '../records/store-key.ts';
 import type { NodeValues, ValueChange } from '../values/node-values.ts';
 import type { NodeIndexes } from './node-indexes.ts';
+import { NEVER, type Period } from '../values/version-periods.ts';
+import type { Clock } from '../../ports/clock.ts';
 
 interface RangeChangesOptions {
   readonly id: StorageId;
   readonly term: number;
+  readonly clock: Clock;
   readonly values: NodeValues;
   readonly admission: WriteAdmission;
   readonly indexes: NodeIndexes;
@@ -50,6 +54,15 @@ interface Follower {
   readonly onMove: (move: Move) => void;
 }
 
+interface LoggedMove extends Move {
+  readonly sourceId: string;
+  /** The earliest time at which the move can have taken effect, and when it became durable. */
+  readonly endedUs: number;
+  readonly durableUs: number;
+  /** The batch had several writes of the key, which may have had other positions in between. */
+  readonly isHidden: boolean;
+}
+
 const MOVES_KEPT = 10_000;
 
 /** All ranges over a space's keys share one source, because they share one sort order. */
@@ -67,6 +80,9 @@ function moveOf(
   const name = localName(key);
   return { key, from: positionOf(index, name, before), to: positionOf(index, name, after) };
 }
+
+const mayChangeSource = ({ index }: Source, key: Key): boolean =>
+  localName(key).startsWith(index.prefix);
 
 /** Whether some of these writes, in some order, may change the key's place in the range. */
 export function mayTouch(
@@ -107,10 +123,10 @@ const isPartOf = (promise: string, commit: string | undefined): boolean =>
 export class RangeChanges {
   readonly #options: RangeChangesOptions;
   readonly #followers = new Set<Follower>();
-  /** For each validated source, the follower that logs its moves. */
-  readonly #logged = new Map<string, Follower>();
+  /** The validated sources, each with the time since which its moves are logged. */
+  readonly #logged = new Map<string, { readonly source: Source; readonly sinceUs: number }>();
   /** A ring buffer of the most recent moves, indexed by move number. */
-  readonly #moves: (Move & { readonly sourceId: string })[] = [];
+  readonly #moves: LoggedMove[] = [];
   /** The number of the next move. It starts at 1, because a version cannot have an entry of 0. */
   #next = 1;
 
@@ -123,6 +139,21 @@ export class RangeChanges {
       if (spaceOf(key) !== source.space) continue;
       const move = moveOf(source, key, before, after);
       if (move.from !== move.to) onMove(move);
+    }
+    for (const [sourceId, { source }] of this.#logged) {
+      if (spaceOf(key) !== source.space) continue;
+      const move = moveOf(source, key, before, after);
+      // A batch can move a key away and back. Such a move affects no scan, but the periods must know of it.
+      const { endedUs, changes } = this.#options.values.periods.since(
+        key,
+        versionOf(before),
+        versionOf(after),
+      );
+      const isHidden = changes > 1 && mayChangeSource(source, key);
+      if (move.from === move.to && !isHidden) continue;
+      const durableUs = this.#options.clock.nowUs();
+      this.#moves[this.#next % MOVES_KEPT] = { ...move, sourceId, endedUs, durableUs, isHidden };
+      this.#next += 1;
     }
   }
 
@@ -139,13 +170,7 @@ export class RangeChanges {
     const sourceId = sourceIdOf(source);
     if (!this.#logged.has(sourceId)) {
       this.#forgetDeleted();
-      const onMove = (move: Move): void => {
-        this.#moves[this.#next % MOVES_KEPT] = { ...move, sourceId };
-        this.#next += 1;
-      };
-      const follower = { source, onMove };
-      this.#logged.set(sourceId, follower);
-      this.#followers.add(follower);
+      this.#logged.set(sourceId, { source, sinceUs: this.#options.clock.nowUs() });
     }
     return new Map([[this.#writer, this.#next]]);
   }
@@ -167,6 +192,45 @@ export class RangeChanges {
       if (move?.sourceId === sourceId && touches(range, move)) return move;
     }
     return undefined;
+  }
+
+  /** The period in which the range had the keys that it had at `version`. */
+  periodOf(range: ReadRange, version: VectorClock): Period {
+    const { values, admission, clock } = this.#options;
+    const since = version.size === 1 ? version.get(this.#writer) : undefined;
+    const sourceId = sourceIdOf(range);
+    const logged = this.#logged.get(sourceId);
+    const first = Math.max(1, this.#next - MOVES_KEPT);
+    if (since === undefined || since < first || logged === undefined || !this.#exists(range))
+      return NEVER;
+    const oldestUs = first > 1 ? this.#moves[first % MOVES_KEPT]?.durableUs : undefined;
+    let fromUs = Math.max(logged.sinceUs, oldestUs ?? -Infinity);
+    let untilUs = clock.nowUs();
+    for (let number = this.#next - 1; number >= first; number -= 1) {
+      const move = this.#moves[number % MOVES_KEPT];
+      if (move?.sourceId !== sourceId) continue;
+      if (!touches(range, move) && !(move.isHidden && mayChangeRange(range, move.key))) continue;
+      if (number >= since) untilUs = Math.min(untilUs, move.endedUs);
+      else {
+        fromUs = Math.max(fromUs, move.durableUs);
+        break;
+      }
+    }
+    for (const [storeKey, capsule] of values.groupCommit.unsaved()) {
+      const key = isUserStoreKey(storeKey) ? parseStoreKey(storeKey).key : undefined;
+      if (key === undefined || !mayChangeRange(range, key)) continue;
+      const durable = values.durable.get(storeKey);
+      const { endedUs, changes } = values.periods.since(
+        key,
+        versionOf(durable),
+        versionOf(capsule),
+      );
+      if (changes > 1 || touches(range, moveOf(range, key, durable, capsule)))
+        untilUs = Math.min(untilUs, endedUs);
+    }
+    for (const key of this.preparedIn(range))
+      untilUs = Math.min(untilUs, admission.firstPreparedUs(key));
+    return { fromUs, untilUs };
   }
 
   /**
@@ -210,10 +274,7 @@ export class RangeChanges {
   }
 
   #forgetDeleted(): void {
-    for (const [sourceId, follower] of this.#logged) {
-      if (this.#exists(follower.source)) continue;
-      this.#logged.delete(sourceId);
-      this.#followers.delete(follower);
-    }
+    for (const [sourceId, { source }] of this.#logged)
+      if (!this.#exists(source)) this.#logged.delete(sourceId);
   }
 }

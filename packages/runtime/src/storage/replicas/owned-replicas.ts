@@ -177,6 +177,20 @@ export class OwnedReplicas {
     });
   }
 
+  /** Recalls the replicas of keys that a run has locked, and calls `then` when the owner alone takes writes. */
+  recallForLock(keys: readonly Key[], then: () => void): void {
+    const why = 'A run has locked the key.';
+    for (const key of this.#keys.size === 0 ? [] : keys) {
+      const known = this.#keys.get(key);
+      known?.pause(why);
+      if (known?.tenure === undefined) continue;
+      known.waiting.push(() => this.recallForLock(keys, then));
+      known.recall(why);
+      return;
+    }
+    then();
+  }
+
   /** Whether the prepare needs a recall, which then begins. `retry` runs after it. */
   delaysPrepare({ offers, isRestored }: PrepareRequest, retry: () => void): boolean {
     if (this.#keys.size === 0 || isRestored === true) return false;

@@ -14,10 +14,11 @@ import type { NodeValues } from '../values/node-values.ts';
 import type { OwnedValues } from './replicated-key.ts';
 
 export function ownedValuesOf(
-  { durable, groupCommit, heldOf }: NodeValues,
+  values: NodeValues,
   admission: WriteAdmission,
   pruned: (capsule: Capsule) => Capsule,
 ): OwnedValues {
+  const { durable, groupCommit, heldOf } = values;
   const inMemory = (key: Key): CapsuleOrAbsent | undefined => durable.get(storeKeyOf('user', key));
   return {
     withLoaded: (key, then) => durable.withLoaded([storeKeyOf('user', key)], then),
@@ -31,6 +32,8 @@ export function ownedValuesOf(
     join: (key, value, done) => {
       const held = heldOf(key);
       const after = withoutBase(joinCopies(held && pruned(held), value));
+      // A replica acknowledged these writes at some earlier time, which the owner does not know.
+      values.noteChange(key, -Infinity);
       groupCommit.save([[storeKeyOf('user', key), after]], [], done);
     },
   };

@@ -8,6 +8,8 @@ import {
   type CapsuleOrAbsent,
   isDeleted,
   type Key,
+  nextExpiryMs,
+  versionOf,
 } from '@stormglass/core';
 import type { DeltaSizes } from '../../limits.ts';
 import type { Codec } from '../../ports/codec.ts';
@@ -23,6 +25,8 @@ import { type FindOutdated, GroupCommit, type Place } from './group-commit.ts';
 import { KeyCounts } from './key-counts.ts';
 import { Tally } from './tally.ts';
 import { type LayeredSave, layeredSaveOf } from './value-layers.ts';
+import { VersionPeriods } from './version-periods.ts';
+import type { Clock } from '../../ports/clock.ts';
 
 /** A user key whose new value has become durable. */
 export interface ValueChange {
@@ -36,6 +40,7 @@ interface NodeValuesOptions {
   readonly codec: Codec<StoredCapsule>;
   readonly incarnation: number;
   readonly timers: Timers;
+  readonly clock: Clock;
   readonly pieces: Pieces;
   readonly bytesMax: number;
   readonly deltaSizes: DeltaSizes;
@@ -59,6 +64,7 @@ export class NodeValues {
   readonly groupCommit: GroupCommit;
   readonly tally: Tally;
   readonly counts: KeyCounts;
+  periods: VersionPeriods;
   /** The number of the latest cluster start. */
   clusterStart: number | undefined;
   readonly #options: NodeValuesOptions;
@@ -74,6 +80,7 @@ export class NodeValues {
     };
     this.#options = options;
     this.codec = codec;
+    this.periods = new VersionPeriods(options.clock.nowUs());
     this.records = new DependencyRecords({ store, codec, incarnation, failed });
     this.durable = new DurableValues({
       store,
@@ -132,9 +139,22 @@ export class NodeValues {
     return durable === 'absent' ? undefined : durable;
   }
 
+  /**
+   * Call just before a write of a user key is added to a batch.
+   * @param preparedUs when the earliest of the key's prepared writes, including this one, was prepared
+   */
+  noteChange(key: Key, preparedUs: number): void {
+    const before = this.heldOf(key);
+    const joinedUs = this.#options.clock.nowUs();
+    // A reader hides an expired value, so a version with an expiry does not say what the reader saw.
+    const endedUs = nextExpiryMs(before) < Infinity ? -Infinity : Math.min(joinedUs, preparedUs);
+    this.periods.add(key, { before: versionOf(before), endedUs, joinedUs });
+  }
+
   /** Drops the causal context and the dependencies of all values. */
   startFromScratch(clusterStart: number): void {
     this.clusterStart = clusterStart;
+    this.periods = new VersionPeriods(this.#options.clock.nowUs());
     this.counts.onStart();
     this.records.forget();
     for (const [storeKey, found] of this.durable.all()) {

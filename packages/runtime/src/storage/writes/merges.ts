@@ -115,9 +115,15 @@ export class Merges {
       )
         return;
       const { commit } = request;
-      const holder = commit && this.#parts.admission.holderOf(commit);
-      if (commit !== undefined) this.#parts.prepares.release(commit);
-      this.check(holder === undefined ? request : { ...request, holder }, done, arrival)?.();
+      if (commit === undefined) {
+        this.check(request, done, arrival)?.();
+        return;
+      }
+      const { admission, prepares } = this.#parts;
+      const holder = admission.holderOf(commit) ?? request.holder;
+      const preparedUs = admission.preparedUsOf(commit);
+      prepares.release(commit);
+      this.check({ ...request, holder, preparedUs }, done, arrival)?.();
     });
   }
 
@@ -154,6 +160,7 @@ export class Merges {
     const joined: (readonly [string, Capsule])[] = [];
     const versions: [Key, VectorClock][] = [];
     const merged: RuntimeEvent[] = [];
+    const changed: Key[] = [];
     let notes: EncodedNote[] | undefined;
     for (const [key, incoming] of request.writes) {
       const storeKey = storeKeyOf(request.keyspace, key);
@@ -187,6 +194,7 @@ export class Merges {
       }
       if (after !== before) {
         joined.push([storeKey, after]);
+        if (isUser) changed.push(key);
         const left = isUser
           ? this.#parts.outbox.notesOf({ key, before, after }, request)
           : undefined;
@@ -210,10 +218,23 @@ export class Merges {
       done([], refused);
       return undefined;
     }
-    return () =>
+    return () => {
+      this.#noteChanges(changed, request);
       this.#save(joined, request, { merged, notes, bytes }, (failure) =>
         done(failure === undefined ? versions : [], failure),
       );
+    };
+  }
+
+  #noteChanges(keys: readonly Key[], { commit, preparedUs = -Infinity }: MergeRequest): void {
+    const { values, admission, replication } = this.#parts;
+    const ownUs = commit === undefined ? Infinity : preparedUs;
+    for (const key of keys) {
+      // A replica may have acknowledged a write that replaced the owner's version long before.
+      const isReplicated = replication.owned.has(key);
+      const firstUs = Math.min(ownUs, admission.firstPreparedUs(key));
+      values.noteChange(key, isReplicated ? -Infinity : firstUs);
+    }
   }
 
   /** Runs both rounds of validation for a commit whose keys all belong to this node. */

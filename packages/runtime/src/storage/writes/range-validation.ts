@@ -16,6 +16,7 @@ import type { Ownership } from '../../ports/ownership.ts';
 import type { Conflict } from '../../protocol/values/conflict.ts';
 import type { KeyLocks } from '../admission/key-locks.ts';
 import { mayTouch, type RangeChanges } from '../indexes/range-changes.ts';
+import { NEVER, type Period } from '../values/version-periods.ts';
 
 /** The fields of a conflict that range validation determines. */
 export type Phantom = Pick<Conflict, 'key' | 'because' | 'rangeLocks'>;
@@ -48,11 +49,26 @@ export class RangeValidation {
     return key === undefined ? undefined : this.#phantom(range, key, 'prepared');
   }
 
+  periodOf(name: Key, version: VectorClock): Period {
+    const range = rangeOfName(name);
+    return range === undefined ? NEVER : this.#parts.changes.periodOf(range, version);
+  }
+
+  /** The keys whose pending or prepared writes may affect the ranges among these names. */
+  keysInFlux(names: readonly Key[]): Key[] {
+    const { changes } = this.#parts;
+    return names.flatMap((name) => {
+      const range = rangeOfName(name);
+      if (range === undefined) return [];
+      return [...changes.pendingIn(range).map(({ key }) => key), ...changes.preparedIn(range)];
+    });
+  }
+
   /** The first round of validation, for a written key. The key must be in memory. */
   checkWrite(key: Key, write: Capsule, holder: string): Phantom | undefined {
     const { locks, changes } = this.#parts;
     for (const name of locks.ranges) {
-      const range = (locks.holderOf(name) ?? holder) === holder ? undefined : rangeOfName(name);
+      const range = locks.isHeldAgainst(name, holder) ? rangeOfName(name) : undefined;
       if (range !== undefined && mayTouch(range, key, changes.heldOf(key), [write]))
         return this.#phantom(range, key, 'locked');
     }

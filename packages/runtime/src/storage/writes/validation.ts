@@ -6,10 +6,12 @@
 import {
   type Capsule,
   clocksEqual,
+  covers,
   type Dependencies,
   type Failure,
   type InvocationId,
   isRangeName,
+  joinCopies,
   type Key,
   lockOf,
   nextExpiryMs,
@@ -28,12 +30,13 @@ import {
 } from '../../protocol/values/early-values.ts';
 import type { KeyLocks } from '../admission/key-locks.ts';
 import type { MergeRequest } from '../admission/storage-requests.ts';
-import type { WriteAdmission } from '../admission/write-admission.ts';
+import { isApplied, type WriteAdmission } from '../admission/write-admission.ts';
 import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { Expiries } from '../values/expiries.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import type { Phantom, RangeValidation } from './range-validation.ts';
+import { NEVER, type Period } from '../values/version-periods.ts';
 
 interface ValidationParts {
   readonly ports: Ports;
@@ -49,6 +52,13 @@ const userKeyOf = (key: Key): string => storeKeyOf('user', key);
 
 export const withoutRanges = (names: Iterable<Key>): Key[] =>
   [...names].filter((name) => !isRangeName(name));
+
+/** Whether a put or a delete would not replace all of the register's writes, because it has not seen them. */
+function leavesSibling(held: Capsule | undefined, write: Capsule): boolean {
+  if (held?.kind !== 'register' || write.kind !== 'register') return false;
+  const after = joinCopies(held, write);
+  return after.kind === 'register' && after.writes.length > write.writes.length;
+}
 
 export class Validation {
   readonly #parts: ValidationParts;
@@ -67,13 +77,18 @@ export class Validation {
   ): Conflict | undefined {
     if (condition?.validatedBy === undefined) return undefined;
     const { validatedBy, ifVersion } = condition;
-    const { locks, admission } = this.#parts;
+    const { locks, admission, values } = this.#parts;
+    if (condition.isBlind === true && write !== undefined) {
+      const held = values.heldOf(key);
+      if (isApplied(held, write)) return undefined;
+      if (condition.isFinal !== true && leavesSibling(held, write))
+        return this.#conflict(key, 'changed');
+    }
     if (ifVersion !== undefined) this.#expireIfDue(key);
     const stale = ifVersion && this.#checkRead(key, ifVersion);
     if (stale !== undefined) return stale;
     if (admission.isValidated(key)) return this.#conflict(key, 'prepared');
-    const holder = locks.holderOf(key) ?? validatedBy;
-    if (holder !== validatedBy) return this.#conflict(key, 'locked');
+    if (locks.isHeldAgainst(key, validatedBy)) return this.#conflict(key, 'locked');
     if (write === undefined || condition.isFinal === true) return undefined;
     return this.#conflictOfPhantom(this.#parts.ranges.checkWrite(key, write, validatedBy));
   }
@@ -109,6 +124,10 @@ export class Validation {
     { reads, commit }: MessageOf<'storage.validate'>,
     reply: (failure?: Failure) => void,
   ): void {
+    if (this.#areAtRest(reads)) {
+      reply();
+      return;
+    }
     this.withCurrent([...reads.keys()], () => {
       const conflict = this.checkReads(reads, commit);
       const unsaved = reads
@@ -120,6 +139,69 @@ export class Validation {
           reply(refused && this.#conflict(unsaved[0], 'changed')),
         );
     });
+  }
+
+  /**
+   * Handles `storage.validate` with `withinUs`. Replies with the period in which all these versions were
+   * current, and with the durable versions of the keys. If that period ended too long ago, the run will restart,
+   * so the reply waits until the writes that are pending now are durable.
+   */
+  onLookBack(
+    { reads, withinUs = 0 }: MessageOf<'storage.validate'>,
+    reply: (fields: Pick<MessageOf<'storage.write-result'>, 'versions' | 'ages'>) => void,
+  ): void {
+    const { values, ports, ranges } = this.#parts;
+    const keys = withoutRanges(reads.keys());
+    const stale = (): [Key, VectorClock][] =>
+      keys.flatMap((key) => {
+        const version = this.#durableVersionOf(key);
+        return clocksEqual(version, reads.get(key) ?? version) ? [] : [[key, version]];
+      });
+    this.withCurrent(keys, () => {
+      const nowUs = ports.clock.nowUs();
+      let [fromUs, untilUs] = [-Infinity, nowUs];
+      for (const [name, version] of reads) {
+        const period = isRangeName(name)
+          ? ranges.periodOf(name, version)
+          : this.#periodOf(name, version);
+        fromUs = Math.max(fromUs, period.fromUs);
+        untilUs = Math.min(untilUs, period.untilUs);
+      }
+      if (fromUs < untilUs && nowUs - untilUs < withinUs)
+        reply({ versions: stale(), ages: { fromUs: nowUs - fromUs, untilUs: nowUs - untilUs } });
+      else
+        values.groupCommit.afterUnsaved(() =>
+          this.withCurrent(keys, () => reply({ versions: stale() })),
+        );
+    });
+  }
+
+  #periodOf(key: Key, version: VectorClock): Period {
+    const { values, admission, replication } = this.#parts;
+    // A replica acknowledges a write before the owner sees it, so the owner's times would be too late.
+    if (replication.owned.has(key) || !covers(this.#durableVersionOf(key), version)) return NEVER;
+    if (!clocksEqual(versionOf(values.heldOf(key)), version))
+      return values.periods.of(key, version);
+    if (this.#isDue(key)) return NEVER;
+    return { fromUs: values.periods.changedUs(key), untilUs: admission.firstPreparedUs(key) };
+  }
+
+  /**
+   * The common case of the second round, in one pass: each key is in memory with this version, and has no
+   * pending or prepared write, no expiry and no replica. False says nothing about the outcome.
+   */
+  #areAtRest(reads: Dependencies): boolean {
+    const { values, admission, replication } = this.#parts;
+    for (const [key, version] of reads) {
+      if (isRangeName(key) || replication.owned.has(key)) return false;
+      const storeKey = userKeyOf(key);
+      const durable = values.durable.get(storeKey);
+      if (durable === undefined || values.groupCommit.pending(storeKey) !== undefined) return false;
+      if (admission.firstPreparedUs(key) < Infinity || nextExpiryMs(durable) < Infinity)
+        return false;
+      if (!clocksEqual(versionOf(durable), version)) return false;
+    }
+    return true;
   }
 
   /**
@@ -150,8 +232,17 @@ export class Validation {
       early?: EarlyValues,
     ) => void,
   ): void {
-    const { from, request, invocation, keys: names, ifFree, readsEarly, waiters } = message;
-    const { locks, admission, values, ports } = this.#parts;
+    const {
+      from,
+      request,
+      invocation,
+      keys: names,
+      ifFree,
+      readsEarly,
+      waiters,
+      activity,
+    } = message;
+    const { locks, admission, values, ports, ranges, replication } = this.#parts;
     const keys = withoutRanges(names);
     const earlyValues = (): EarlyValues | undefined => readsEarly && this.#earlyValuesOf(keys);
     const answer = (): void =>
@@ -163,15 +254,32 @@ export class Validation {
         ),
       );
     const afterSaves = (): void => {
-      const isSaving = keys.some((key) => values.groupCommit.pending(userKeyOf(key)) !== undefined);
-      if (isSaving && earlyValues() === undefined) values.groupCommit.afterUnsaved(answer);
+      const isPending = (key: Key): boolean =>
+        values.groupCommit.pending(userKeyOf(key)) !== undefined;
+      const isSaving = keys.some(isPending) && earlyValues() === undefined;
+      if (isSaving || ranges.keysInFlux(names).some(isPending))
+        values.groupCommit.afterUnsaved(answer);
       else answer();
     };
     // Wait for the end of the event-loop turn, because a prepared write is released just before it is joined,
     // in the same turn.
-    const onHeld = (): void =>
-      admission.whenReleased(keys, () => ports.timers.atTurnEnd(afterSaves));
-    const asked = { id: `${from} ${request}`, holder: invocation, keys: names, waiters, onHeld };
+    const afterPrepared = (): void =>
+      admission.whenReleased([...keys, ...ranges.keysInFlux(names)], () =>
+        ports.timers.atTurnEnd(afterSaves),
+      );
+    // A replica knows nothing of locks, and would go on accepting merges.
+    const onHeld = (): void => replication.owned.recallForLock(keys, afterPrepared);
+    const [id, shared] = [`${from} ${request}`, message.shared && new Set(message.shared)];
+    const asked = { id, holder: invocation, keys: names, shared, activity, waiters, onHeld };
+    const awaited = activity === undefined ? undefined : locks.awaitedKeyOf(id);
+    if (awaited !== undefined)
+      ports.transport.send(from, {
+        type: 'scheduler.blocked',
+        request,
+        key: awaited,
+        behind: [],
+        isHolder: true,
+      });
     if (ifFree !== true) {
       locks.lock(asked);
       const blocker = waiters && locks.blockerOf(asked.id);

@@ -20,6 +20,7 @@ export const election: ExampleDefinition = {
   arguments: Object.fromEntries(candidates.map(({ id, thisid }) => [id, { thisid }])),
   functionFiles: ['elect-by-polling.py', 'elect-by-messages.py', 'compare-elections.py'],
   body: {
+    consistency: 'lww',
     nodes: [
       ...candidates.map(({ id, name }) => ({ id, function: name })),
       { id: 'compare', function: 'compareElections' },

@@ -21,6 +21,7 @@ export const gossip: ExampleDefinition = {
   },
   functionFiles: ['plan-gossip.js', 'push-sum.js', 'compare-estimates.js'],
   body: {
+    consistency: 'lww',
     nodes: [
       { id: 'plan', function: 'planGossip' },
       ...stations.map((id) => ({ id, function: 'pushSum' })),

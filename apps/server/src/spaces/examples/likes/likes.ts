@@ -14,6 +14,7 @@ export const likes: ExampleDefinition = {
   arguments: { like: { photo: 'storm' } },
   functionFiles: ['add-like.js', 'count-likes.js'],
   body: {
+    consistency: 'lww',
     nodes: [
       { id: 'like', function: 'addLike' },
       { id: 'total', function: 'countLikes' },

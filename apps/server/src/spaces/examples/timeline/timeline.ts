@@ -46,6 +46,7 @@ export const timeline: ExampleDefinition = {
   consistency: 'lww',
   functionFiles: ['write-post.js', 'write-reply.js', 'read-timeline.js', 'compare-timelines.js'],
   body: {
+    consistency: 'lww',
     nodes: [
       { id: 'phone', function: 'writePost' },
       { id: 'laptop', function: 'writePost' },

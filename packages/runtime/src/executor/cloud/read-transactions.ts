@@ -1,0 +1,203 @@
+/**
+ * Divides a call at `serializable` that has written nothing into several read-only transactions, so that it sees
+ * changes although its run cannot restart (docs/internals/commits.md#read-only-runs).
+ *
+ * A stream whose code does not write ends a transaction at each chunk. Any other such call ends one when it polls,
+ * which is when it reads a key again after a pause.
+ */
+import {
+  droppable,
+  type FunctionDefinition,
+  hasChanges,
+  isRangeName,
+  type Key,
+  NO_DEPENDENCIES,
+  recordValidated,
+  type Session,
+  sessionAfterCommit,
+  undroppable,
+  type VectorClock,
+  versionOf,
+  versionsToValidate,
+} from '@stormglass/core';
+import type { CloudRequest } from '../../ports/function-host.ts';
+import { type Call, type Transactions, whenAnswered } from '../attempt/local-attempt.ts';
+
+/** The number of keys of earlier transactions that a later write can still be checked against. */
+const EARLIER_KEYS_MAX = 10_000;
+/** Without a pause, this many repeated reads count as polling. */
+const REREADS_MAX = 3;
+
+const WRITE =
+  /\.\s*(?:put|putIfAbsent|put_if_absent)\s*\(|cloud\s*\??\.\s*(?:delete|merge|update|invoke|start|resume|cancel)\b/u;
+const writers = new WeakMap<FunctionDefinition, boolean>();
+
+/**
+ * Whether the function's source mentions a write. This decides only when locks are taken. If a function writes
+ * after all, its earlier reads are validated.
+ */
+export function mentionsWrite(definition: FunctionDefinition): boolean {
+  const { source, files = {} } = definition;
+  const isWriter =
+    writers.get(definition) ?? [source, ...Object.values(files)].some((text) => WRITE.test(text));
+  writers.set(definition, isWriter);
+  return isWriter;
+}
+
+export interface TransactionWays {
+  /** Validates the reads and releases the run's locks. `then` does not run if the attempt ends instead. */
+  readonly endReads: (call: Call, reads: ReadonlyMap<Key, VectorClock>, then: () => void) => void;
+  /** Tells the worker's cache that the attempt no longer needs the versions that it has read. */
+  readonly unpin: (call: Call) => void;
+}
+
+export class ReadTransactions implements Transactions {
+  isStreaming = false;
+  readonly #call: Call;
+  readonly #ways: TransactionWays;
+  /** For each key that an earlier transaction has read, the version that it read last. */
+  readonly #earlier = new Map<Key, VectorClock>();
+  /** A later write depends only on the earlier read of its own key, since the others were meant to change. */
+  #checksOwnKeyOnly = false;
+  /** The number of keys and ranges in the previous transaction that read any. */
+  #sizeBefore = 0;
+  #hasEnded = false;
+  #hasPaused = false;
+  #rereads = 0;
+
+  constructor(call: Call, ways: TransactionWays) {
+    this.#call = call;
+    this.#ways = ways;
+  }
+
+  needsNoLock(keys: readonly Key[]): boolean {
+    const { session } = this.#call;
+    // A transaction of one fresh read has nothing to be consistent with.
+    const isFirst = session.reads.size === 0 && session.ranges === undefined;
+    return (
+      this.isStreaming &&
+      this.#sizeBefore <= 1 &&
+      keys.length === 1 &&
+      isFirst &&
+      !hasChanges(session)
+    );
+  }
+
+  beforeChunk(then: () => void): void {
+    this.#hasPaused = true;
+    this.isStreaming = !mentionsWrite(this.#call.definition) && this.#mayEnd();
+    if (this.isStreaming) this.#end(then);
+    else then();
+  }
+
+  beforePause(): void {
+    const { local, session } = this.#call;
+    const { lockedKeys } = local;
+    this.#hasPaused = true;
+    // If the transaction has read as much as the last one, it will probably read no more, and no writer has to
+    // wait for the stream's pause.
+    const hasReadAll = (versionsToValidate(session)?.size ?? 0) >= this.#sizeBefore;
+    if (
+      !this.isStreaming ||
+      !hasReadAll ||
+      lockedKeys === undefined ||
+      lockedKeys.size === 0 ||
+      !this.#mayEnd()
+    )
+      return;
+    lockedKeys.clear();
+    this.#ways.endReads(this.#call, NO_DEPENDENCIES, () => undefined);
+  }
+
+  beforeReread(then: () => void): void {
+    this.#rereads += 1;
+    if (!(this.#hasPaused || this.#rereads >= REREADS_MAX) || !this.#mayEnd()) then();
+    else {
+      this.#checksOwnKeyOnly = true;
+      this.#end(then);
+    }
+  }
+
+  onRequest(request: CloudRequest): void {
+    const call = this.#call;
+    if (request.type === 'commit' && request.isForResponse !== true) this.#earlier.clear();
+    const isWrite = request.type === 'put' || request.type === 'delete' || request.type === 'merge';
+    if (!isWrite) return;
+    this.isStreaming = false;
+    const isReplacement = request.type !== 'merge';
+    const keys = this.#checksOwnKeyOnly
+      ? isReplacement
+        ? [request.key]
+        : []
+      : [...this.#earlier.keys()];
+    for (const key of keys) {
+      const version = this.#earlier.get(key);
+      this.#earlier.delete(key);
+      if (version !== undefined && !call.session.reads.has(key))
+        call.session = recordValidated(call.session, key, version);
+    }
+  }
+
+  onCommittedForResponse(session: Session): void {
+    this.#checksOwnKeyOnly = true;
+    this.#remember(session);
+  }
+
+  /** Whether this call alone holds the run's session, and nothing in that session has to be committed. */
+  #mayEnd(): boolean {
+    const { local, nesting, node, session, writesWaiting } = this.#call;
+    const isAlone =
+      nesting === undefined &&
+      local.hasOneSink &&
+      local.outgoing(node).isSink &&
+      local.nestedInProgress === 0;
+    return (
+      isAlone && writesWaiting === 0 && !hasChanges(session) && session.reportedBy === undefined
+    );
+  }
+
+  #end(then: () => void): void {
+    const call = this.#call;
+    const { local } = call;
+    whenAnswered(call, () => {
+      const seen = versionsToValidate(call.session) ?? NO_DEPENDENCIES;
+      const begin = (): void => {
+        this.#beginNext(seen.size);
+        then();
+      };
+      const isUnlocked = this.#hasEnded
+        ? local.lockedKeys?.size === 0 && local.requestBases === undefined
+        : local.attempt === 1 && local.early === undefined;
+      if (isUnlocked && seen.size === 0 && call.session.isFresh === true) then();
+      else if (isUnlocked && seen.size <= Number(this.#hasEnded && this.isStreaming)) begin();
+      else this.#ways.endReads(call, seen, begin);
+    });
+  }
+
+  #beginNext(size: number): void {
+    const call = this.#call;
+    const { local, session } = call;
+    const next = sessionAfterCommit(undroppable(session));
+    this.#remember(session);
+    this.#hasEnded = true;
+    [this.#sizeBefore, this.#hasPaused, this.#rereads] = [size, false, 0];
+    call.session = session.lasting === undefined ? next : droppable(next);
+    call.queries?.clear();
+    local.lockedKeys?.clear();
+    local.requestBases = undefined;
+    local.early = undefined;
+    this.#ways.unpin(call);
+  }
+
+  #remember(session: Session): void {
+    for (const [key, version] of versionsToValidate(session) ?? []) {
+      if (isRangeName(key)) continue;
+      const own = session.writes.get(key);
+      this.#earlier.delete(key);
+      if (own === undefined || own.kind === 'register')
+        this.#earlier.set(key, own === undefined ? version : versionOf(own));
+    }
+    const excess = Math.max(0, this.#earlier.size - EARLIER_KEYS_MAX);
+    for (const key of this.#earlier.keys().take(excess).toArray()) this.#earlier.delete(key);
+  }
+}
