@@ -23,7 +23,7 @@ x-machine: &machine
     ENDPOINTS_PORT: 4601
     DATA_DIR: /data/stormglass
     # Part of a URL, so the password has only letters and digits.
-    ENGINE: postgres://stormglass:${POSTGRES_PASSWORD:?Put POSTGRES_PASSWORD into .env}@postgres/stormglass
+    ENGINE: postgres://stormglass:${POSTGRES_PASSWORD:?Put POSTGRES_PASSWORD into .env}@postgres/stormglass?sslmode=disable
     STORMGLASS_TOKEN: ${STORMGLASS_TOKEN:?Put STORMGLASS_TOKEN into .env}
     SECRETS_KEY: ${SECRETS_KEY:-}
     ENDPOINTS_URL: ${ENDPOINTS_URL:-}

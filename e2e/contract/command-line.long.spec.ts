@@ -303,3 +303,54 @@ test('deploy --watch and logs -f outlast mistakes and a restart', async ({ ownSe
   expect(await Promise.all([watch.ended, logs.ended])).toMatchObject([{ code: 0 }, { code: 0 }]);
   expect(logged()).toEqual(numbers);
 });
+
+test('export replaces no edit that was never deployed, and --prune nothing of others', async ({
+  server,
+  api,
+  unique,
+}) => {
+  const space = unique('edits');
+  await sdk.unwrap(sdk.putSpace(api.client, space));
+  const run = (...args: string[]) =>
+    startCommand(args, { STORMGLASS_URL: server.url, STORMGLASS_SPACE: space }).ended;
+  const [folder, other, bundle] = ['edits', 'other', 'edits.json'].map((name) =>
+    test.info().outputPath(name),
+  );
+  writeFiles(folder, SHOP);
+  await run('deploy', folder);
+  // A colleague changes a shared file, a setting and the DAG.
+  const { layout: _layout, ...dag } = SHOP['dags/price.json'];
+  writeFiles(other, {
+    ...SHOP,
+    'lib/money.ts': 'export const cents = (euros: number) => Math.round(euros * 100);',
+    'dags/price.json': { ...dag, timeoutMs: 5_000 },
+    'stormglass.json': { functions: { label: { env: { UNIT: ' cents' } } } },
+    'functions/extra.js': 'export default () => 1',
+  });
+  await run('deploy', other);
+  expect((await run('deploy', folder, '--prune', '--dry-run')).stdout).not.toContain('deleted');
+
+  const edits = {
+    'functions/label/index.js': 'module.exports = (cents) => cents;',
+    'lib/money.ts': 'export const cents = 1;',
+    'dags/price.json': { ...dag, timeoutMs: 1 },
+    'triggers/yearly.json': { ...SHOP['triggers/yearly.json'], schedule: { cron: '@daily' } },
+    'stormglass.json': { functions: { label: { env: { UNIT: '¢' } } } },
+  };
+  writeFiles(folder, edits);
+  const refused = await run('export', folder);
+  expect(refused.code).toBe(1);
+  for (const named of [...Object.keys(edits), '--force']) expect(refused.stderr).toContain(named);
+  expect(readFileSync(join(folder, 'lib/money.ts'), 'utf8')).toBe(edits['lib/money.ts']);
+  writeFiles(folder, SHOP);
+  expect(await run('export', folder)).toMatchObject({ code: 0 });
+  expect(readFileSync(join(folder, 'lib/money.ts'), 'utf8')).toContain('Math.round');
+
+  await run('put', 'order:1', '1');
+  await run('export', bundle, '--data');
+  expect((await run('export', bundle)).stderr).toContain('has the key order:1');
+  expect((await run('export', join(folder, 'stormglass.json'))).stderr).toContain(
+    'is not a bundle',
+  );
+  expect(await run('export', bundle, '--force')).toMatchObject({ code: 0 });
+});

@@ -45,6 +45,18 @@ const SAMPLES: readonly (readonly [platform: string, source: string])[] = [
   ['Knative', 'export const handle = async (context, body) => ({ body })'],
 ];
 
+/** The forms of the samples whose source does not show it. */
+const STATED = {
+  f1: 'lambda',
+  f2: 'lambda-1.0',
+  f3: 'openwhisk',
+  f4: 'google',
+  f6: 'azure',
+  f8: 'openfaas',
+  f9: 'knative',
+  hook: 'lambda-1.0',
+};
+
 const endpoint = (name: string, path = `/${name}`) => ({
   function: name,
   http: { method: 'ANY', path, auth: 'none' },
@@ -62,16 +74,15 @@ const FOLDER: Record<string, string | object> = {
   'triggers/aws.json': endpoint('aws'),
   'functions/hook.js': `exports.handler = async ({ headers, multiValueHeaders }) =>
     ({ statusCode: 200, body: JSON.stringify([headers['X-GitHub-Event'], multiValueHeaders.Tag]) })`,
-  'functions/guarded.js':
-    "require('@azure/functions').app.http('a', { authLevel: 'admin', handler() {} })",
-  'triggers/guarded.json': endpoint('guarded'),
   'triggers/hook.json': endpoint('hook'),
-  'functions/vague.js': 'export default (event, context) => 1',
-  'triggers/vague.json': endpoint('vague'),
   'functions/cached.js': "import { load } from '../lib/load.js'; export default { fetch: load }",
   'lib/load.js': '\nexport const load = (request) => caches.default.match(request)',
   'stormglass.json': {
-    functions: { app: { env: { SHOP: 'tea' } }, aws: { export: 'show', form: 'lambda' } },
+    functions: {
+      ...Object.fromEntries(Object.entries(STATED).map(([name, form]) => [name, { form }])),
+      app: { env: { SHOP: 'tea' } },
+      aws: { export: 'show', form: 'lambda' },
+    },
   },
 };
 
@@ -125,8 +136,6 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
   const run = (...args: string[]) => startCommand(args, { STORMGLASS_URL: ownServer.url }).ended;
   const deployed = await run('deploy', folder);
   expect(deployed.code, deployed.stderr).toBe(0);
-  expect(deployed.stderr).toMatch(/vague needs a value for its port context.* forms are .*google/u);
-  expect(deployed.stderr).toContain('guarded has the authLevel admin');
   expect(deployed.stderr.match(/.*warning: \w+/gu)).toEqual(['lib/load.js:2:34: warning: caches']);
   expect((await sdk.unwrap(sdk.getFunction(api.client, 'cached'))).warnings).toMatchObject([
     { file: '../lib/load.js', line: 2 },
@@ -182,17 +191,12 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
     });
   });
 
-  await test.step('a name keeps its ports, and a deploy prints each change of form', async () => {
-    writeFiles(folder, {
-      'functions/vague.js': 'export const handle = (context, body) => ({ body })',
-      'functions/person.js': 'export default { fetch: () => new Response() }',
-    });
+  await test.step('a deploy prints each change of form, and refuses an ambiguous one', async () => {
+    writeFiles(folder, { 'functions/person.js': 'export default (event, context) => 1' });
+    expect((await run('deploy', folder)).stderr).toMatch(/person\.js.*State its "form"/u);
+    writeFiles(folder, { 'functions/person.js': 'export default { fetch: () => new Response() }' });
     const { stderr } = await run('deploy', folder);
     expect(stderr).toContain('functions/person: its form changes from ports to fetch.');
-    expect(stderr).toContain('functions/vague keeps its ports');
-    expect((await api.invokeFunction('vague', { context: 1, body: 2 })).result).toEqual({
-      body: 2,
-    });
   });
 
   await test.step('an export keeps `export` and `form`', async () => {

@@ -69,6 +69,7 @@ test('a project of new has the safe defaults, on the server and in the test kit'
     'functions/touch.js': `export default async (cloud) => { await cloud.put('a', 0, { ttlMs: 60000 }); await cloud.update('a', () => 1); return Boolean(await cloud.expiresAt('a')) }`,
     'functions/link.js': `export default { fetch: (request) => new Response(request.url + ' ' + request.headers.get('x-forwarded-prefix')) }`,
     'functions/site.js': `export default async (request, context) => { console.log(context.site.url, await request.text()); return new Response('') }; export const config = { path: '/site' }`,
+    'stormglass.json': { project: 'site', functions: { site: { form: 'fetch' } } },
     'triggers/link.json': {
       function: 'link',
       http: { method: 'GET', path: '/link', auth: 'none' },
@@ -85,7 +86,7 @@ test('a project of new has the safe defaults, on the server and in the test kit'
     .toContain(`site: ${PUBLIC} {"next_run":null}`);
 });
 
-test('a script that runs init again deploys again, and a dry run says which settings would change', async ({
+test('a script that states its project deploys again, and a dry run says which settings would change', async ({
   site,
 }) => {
   const { run, get } = site;
@@ -98,17 +99,11 @@ test('a script that runs init again deploys again, and a dry run says which sett
   const [first, folder] = [site.folder('one', 'app'), site.folder('two', 'app')];
   for (const [at, directory] of [first, folder].entries()) {
     await run('init', directory);
-    writeFiles(directory, files(899 + at));
+    writeFiles(directory, { ...files(899 + at), 'stormglass.json': { project: 'app' } });
     expect(await run('deploy', directory, ...(at === 0 ? ['--take-over'] : []))).toMatchObject({
       code: 0,
     });
   }
-  writeFiles(first, { 'functions/only-first.js': 'export default () => 1' });
-  await run('deploy', first);
-  expect((await run('deploy', folder, '--prune')).stderr).toMatch(
-    /another folder of the same project has deployed: .*functions\/order.*functions\/only-first/u,
-  );
-  expect((await run('deploy', folder, '--prune')).stderr).not.toContain('another folder');
   const trigger = files(900)['triggers/order.json'];
   writeFiles(folder, { 'triggers/order.json': { ...trigger, open: '*' } });
   await run('deploy', folder);

@@ -419,9 +419,10 @@ async function hasOrders(api: ApiDriver, [toCancel, approved, retried]: readonly
   expect((await read(api, 'triggers/order')).http).toHaveProperty('rollbackOn5xx', true);
   const functions = [{ name: 'ship', source: 'export default () => 1' }];
   const blog = { stormglass: 1, deploy: true, onConflict: 'replace', project: 'blog', functions };
-  expect((await send('POST', 'bundles', blog)).body).toHaveProperty('takenOver', [
-    { name: 'functions/ship', project: 'shop' },
-  ]);
+  expect((await send('POST', 'bundles', { ...blog, takeOver: true })).body).toHaveProperty(
+    'takenOver',
+    [{ name: 'functions/ship', project: 'shop' }],
+  );
 }
 
 // One run of `turn` is suspended and keeps the only place, for which the other waits.

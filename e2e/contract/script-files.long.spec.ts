@@ -23,7 +23,7 @@ test('check-history', () => {
   const command = [inPackages('checker/src/commands/check-history-main.ts')];
   const record = '{"sessions":[{"id":"Köln","level":"causal","operations":[]}]}';
   expect(run(command, `\uFEFF${record}`)).toMatchObject({ status: 0 });
-  expect(run(command, Buffer.from(record, 'utf16le').swap16()).status).toBe(0);
+  expect(run(command, Buffer.from(`\uFEFF${record}`, 'utf16le').swap16()).status).toBe(0);
   expect(run(command, Buffer.from(record, 'latin1'))).toMatchObject(refusal('not UTF-8'));
   expect(run(command, `${record}\n${record}`)).toMatchObject(
     refusal('a record is one JSON document'),

@@ -233,3 +233,25 @@ test('a name reaches its own run, from a test and from a function', async () => 
     code: 'invocation-not-found',
   });
 });
+
+test('a call waits for the work that it has not awaited, as on a server', async () => {
+  const folder = await open({
+    'functions/f.js': `export default (cloud) => {
+      (async () => {
+        await cloud.put('a', 1);
+        await crypto.subtle.digest('SHA-256', new Uint8Array(1));
+        await new Promise((resolve) => setTimeout(resolve, 1));
+        await cloud.put('b', await cloud.get('a'));
+      })();
+    }`,
+    'functions/both.js': "export default (cloud) => cloud.get(['a', 'b'])",
+    'functions/part.js': `export default (cloud) => {
+      setTimeout(() => cloud.put('d', 1), 60_000);
+      cloud.get('a').then(() => cloud.put('c', 1));
+    }`,
+  });
+  await folder.run('f');
+  assert.deepEqual((await folder.run('both')).result, [1, 1]);
+  const run = await folder.run('part').catch((error) => ({ error: { detail: error.message } }));
+  assert.match(run.error.detail, /Only a part of that work/u);
+});

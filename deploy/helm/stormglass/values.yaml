@@ -10,7 +10,7 @@ image:
 existingSecret: stormglass
 # With `engine.url` and `token` the chart makes that Secret itself.
 engine:
-  # postgres://user:password@host:port,host:port/database
+  # postgres://user:password@host:port,host:port/database?sslmode=verify-full&sslrootcert=/etc/stormglass/ca.crt
   url: ''
   # A Secret with the key ca.crt, which the URL can name as sslrootcert=/etc/stormglass/ca.crt.
   caSecret: ''

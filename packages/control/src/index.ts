@@ -175,7 +175,7 @@ export { boundReached, boundsOf, SPACE_BOUNDS } from './service/space-bounds.ts'
 export { termStore } from './service/term-store.ts';
 export { namesInvokedBy } from './catalog/invoked-names.ts';
 export { findDagWarnings } from './catalog/dag-warnings.ts';
-export { warningsOfFunction } from './catalog/setting-warnings.ts';
+export { refusalOfDeclarations } from './batches/ineffective-refusal.ts';
 export { upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { SpaceDirectory } from './spaces/space-directory.ts';

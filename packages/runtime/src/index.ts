@@ -60,6 +60,7 @@ export {
 export {
   EMPTY_REQUEST_LOG,
   keptRequestLog,
+  keyKindOf,
   listOfRequests,
   type SegmentRequests,
   withSegmentRequests,

@@ -12,24 +12,33 @@ export function placeAt(text, offset) {
   return { line: lines.length, column: (lines.at(-1)?.length ?? 0) + 1 };
 }
 
+/** The encoding that a byte order mark declares. Windows PowerShell writes the first. */
+const MARKS = new Map([
+  ['255,254', 'utf-16le'],
+  ['254,255', 'utf-16be'],
+]);
+
 /**
- * Takes UTF-8, and the UTF-16 that PowerShell writes. Drops a byte order mark.
+ * Takes UTF-8, and the UTF-16 that a byte order mark declares. Drops the mark.
  *
  * @param {Uint8Array} bytes
  * @param {string} file for messages
  */
 export function decodeText(bytes, file) {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || second === 0;
-  const isBig = (first === 0xfe && second === 0xff) || first === 0;
-  const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
+  const encoding = MARKS.get(bytes.subarray(0, 2).join()) ?? 'utf-8';
+  let text;
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
     const lenient = new TextDecoder(encoding).decode(bytes);
     const place = placeAt(lenient, lenient.indexOf('\uFFFD'));
     throw unreadable('This is not UTF-8. Save the file as UTF-8.', { file, ...place });
   }
+  if (!text.slice(0, 2).includes('\0')) return text;
+  throw unreadable(
+    'This is not UTF-8: it begins with zero bytes, like UTF-32, or UTF-16 without a byte order mark. Save the file as UTF-8.',
+    { file },
+  );
 }
 
 export const STANDARD_INPUT = 'standard input';

@@ -1,6 +1,7 @@
 // `stormglass export` and `stormglass import`.
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { failureOf, refused, wrongUsage } from '../base/command-failure.mjs';
 import { BUNDLE_FORMAT } from '../folder/folder-layout.mjs';
 import { FolderReader } from '../folder/folder-reader.mjs';
@@ -8,16 +9,16 @@ import { remark } from '../base/output.mjs';
 import { planFolder } from '../folder/plan-folder.mjs';
 import { downloadBlobs, uploadBlobs } from './blobs.mjs';
 import { counted, sendBundle } from './send-bundle.mjs';
+import { lossInBundle, unsavedAmong } from './unsaved-files.mjs';
 import {
   decodeText,
   isObject,
   parseJsonObject,
   placeOfField,
-  readStandardInput,
   STANDARD_INPUT,
   wrongFieldOf,
 } from '../base/user-text.mjs';
-import { blobsLackingIn, holds, writeFolder } from '../folder/write-folder.mjs';
+import { blobsLackingIn, filesChangedBy, holds, writeFolder } from '../folder/write-folder.mjs';
 
 /**
  * @typedef {import('./command-call.mjs').CommandCall} CommandCall
@@ -77,6 +78,13 @@ function blobsBeside(bundlePath, functions) {
   return { folder, blobs: [...new Map(blobs.map((blob) => [blob.sha256, blob])).values()] };
 }
 
+/** @param {string} finding */
+const wouldLose = (finding) =>
+  refused({
+    type: 'not-exportable',
+    detail: `${finding} Nothing was written. Export to another path, or overwrite with --force.`,
+  });
+
 /** @param {CommandCall} call */
 export async function exportSpace({ server, operands: [path = ''], options }) {
   const isBundle = /\.json$/iu.test(path);
@@ -93,6 +101,9 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
         'The server has another release than this command. Export with the command of its release.',
     });
   if (isBundle) {
+    const loss =
+      !options.force && lossInBundle(new FolderReader(dirname(path)), basename(path), bundle);
+    if (loss) throw wouldLose(`${path} ${loss}.`);
     const { folder, blobs } = blobsBeside(path, bundle.functions);
     const reader = new FolderReader(folder);
     await downloadBlobs(
@@ -109,7 +120,14 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
           '`stormglass backup` has no limit.',
       );
   } else {
-    const plan = planFolder(new FolderReader(path), bundle, options.env);
+    const reader = new FolderReader(path);
+    const plan = planFolder(reader, bundle, options.env);
+    const changed = options.force ? [] : filesChangedBy(path, plan);
+    const unsaved = await unsavedAmong({ server, reader, bundle }, plan.files, changed);
+    if (unsaved.length > 0)
+      throw wouldLose(
+        `The server has never had the content of ${unsaved.join(', ')}, or keeps no such version.`,
+      );
     const blobs = blobsLackingIn(path, plan);
     await downloadBlobs(server, blobs);
     const written = [...blobs.map(({ file }) => file), ...writeFolder(path, plan)];
@@ -129,6 +147,8 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
 const ONLY_BUNDLES =
   ' `import` takes only a bundle, not CSV or JSON lines. Keys go into its field "data".';
 
+const BACKUP_BEGINNING = 'Stormglass backup ';
+
 /** @param {CommandCall} call */
 export async function importBundle(call) {
   const [path = ''] = call.operands;
@@ -138,13 +158,20 @@ export async function importBundle(call) {
   if (new FolderReader(path).kindOf('.') === 'folder')
     throw wrongUsage(`${path} is a folder. \`stormglass deploy\` accepts folders.`);
   const file = path === '-' ? STANDARD_INPUT : path;
-  const text = path === '-' ? await readStandardInput() : decodeText(readFileSync(path), file);
+  const bytes = path === '-' ? await buffer(process.stdin) : readFileSync(path);
+  if (bytes.toString('latin1', 0, BACKUP_BEGINNING.length) === BACKUP_BEGINNING)
+    throw wrongUsage(`${file} is a backup, not a bundle. \`stormglass restore\` accepts backups.`);
+  const text = decodeText(bytes, file);
   const { blobs } = blobsBeside(path, parseJsonObject(text, file, ONLY_BUNDLES)['functions']);
   // The server may have the others, and otherwise names them.
   const present = blobs.filter((blob) => existsSync(blob.path));
   if (!call.options['dry-run']) await uploadBlobs(call.server, present);
   try {
-    await sendBundle(call, text, { onConflict, enableTriggers });
+    await sendBundle(call, text, {
+      onConflict,
+      enableTriggers,
+      runKeyTriggers: call.options['run-key-triggers'],
+    });
   } catch (error) {
     const { problem } = failureOf(error);
     if (problem.type === 'names-taken') {

@@ -35,6 +35,8 @@ const OPTIONS = /** @type {const} */ ({
   data: { type: 'boolean' },
   'on-conflict': { type: 'string' },
   'enable-triggers': { type: 'boolean' },
+  'run-key-triggers': { type: 'boolean' },
+  force: { type: 'boolean' },
   host: { type: 'string', multiple: true },
   'no-hosts': { type: 'boolean' },
   readable: { type: 'boolean' },
@@ -54,6 +56,7 @@ const OPTIONS = /** @type {const} */ ({
   allow: { type: 'string', multiple: true },
   save: { type: 'string' },
   strict: { type: 'boolean' },
+  'no-strict': { type: 'boolean' },
   budget: { type: 'string' },
 });
 
@@ -98,21 +101,23 @@ only stormglass.d.ts and .stormglass/, so run it again after an upgrade. It need
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
   },
   races: {
-    operands: 'NAME [JSON]',
+    operands: '[NAME] [JSON]',
     summary: 'search every order of two runs for a race, without a server',
     details: `Plays a function or DAG of the current folder beside a second run of itself. NAME and JSON are
 as for \`invoke\`. With FILE.json… in their place, it searches saved tests with the current code.
+Without arguments it searches the whole folder, and names what it could not try.
 
   stormglass races buy '{"item": "tea"}' --key 'stock:tea=1' --save test/buy.race.json
-  stormglass races --strict test/*.race.json`,
+  stormglass races`,
     options: {
       '--key KEY=JSON': 'a value in the store at the start; may be repeated',
       '--with NAME=JSON': 'a rival in place of the second run; may be repeated',
-      '--level LEVEL': 'such as lww; by default that of the triggers, or the DAG, or causal',
+      '--level LEVEL': 'such as lww; by default the level at which a server would run each',
       '--rule FILE': 'a rule of the Lab, in place of the search for anomalies',
       '--responses FILE': 'the responses to fetch, as a JSON list',
       '--allow NAMES': 'blind spots to accept, such as fetch,start',
-      '--strict': 'give no verdict after a warning, such as that no run writes',
+      '--strict, --no-strict':
+        'whether a search without writes, or with a random branch unsearched, has no verdict; strict by default',
       '--budget FACTOR': 'try this many times as many orders before giving up',
       '--save FILE': 'save the race as a test, which the Lab opens',
       '--env NAME': 'take the variables of this environment in stormglass.json',
@@ -142,10 +147,10 @@ The project is "project" of stormglass.json, else "name" of package.json. With "
 there, it replaces nothing of another project, and no other replaces anything of it.`,
     options: {
       '--dry-run': 'check and report, but change nothing',
-      '--prune': "delete what the folder lacks, unless it is another project's",
+      '--prune': 'delete what this project has deployed, and the folder now lacks',
       '--move': 'also move compatible waiting runs to the new code',
       '--rename OLD=NEW': 'with --move: a node was renamed; OLD= says that it was removed',
-      '--take-over': "replace another project's definitions, although one of the two is exclusive",
+      '--take-over': "replace another project's definitions, or another environment's variables",
       '-w, --watch': 'deploy again at each save, until Ctrl-C',
     },
   },
@@ -313,6 +318,7 @@ The files are purged when the server next stops.
       '--prefix PREFIX': 'all keys that begin with it; may be repeated',
       '--run ID': 'a run; may be repeated',
       '--own': 'keep the runs that were only started by the same run',
+      '--all': 'forget those runs too; if there are any, one of the two is needed',
       '--dry-run': 'count them, but change nothing',
     },
   },
@@ -394,9 +400,9 @@ the final newline is dropped. A replaced secret keeps the settings that no optio
   export: {
     operands: 'PATH',
     summary: 'save the space as a folder, or as a bundle if PATH ends in .json',
-    details: `Overwrites the files of what the space has, and leaves others alone. No value of a
-secret is exported.`,
-    options: { '--data': 'add the keys to a bundle' },
+    details: `Writes the files of what the space has, and leaves others alone. It stops before it replaces
+anything that the server has never had. No value of a secret is exported.`,
+    options: { '--data': 'add the keys to a bundle', '--force': 'replace such files too' },
   },
   import: {
     operands: 'FILE',
@@ -405,6 +411,7 @@ secret is exported.`,
     options: {
       '--on-conflict CHOICE': "keep the server's, replace it, or copy yours as NAME-2",
       '--enable-triggers': 'new triggers start enabled',
+      '--run-key-triggers': "let the bundle's keys start the server's key triggers",
       '--dry-run': 'check and report, but change nothing',
     },
   },

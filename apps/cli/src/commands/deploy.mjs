@@ -71,7 +71,7 @@ function postDeploy(call, bundle, reader, isTrial = false) {
     project,
     exclusive,
     takeOver: options['take-over'],
-    folder: exclusive && folderIdOf(operands[0] ?? '.', project),
+    folder: project === undefined ? folderIdOf(operands[0] ?? '.') : undefined,
   };
   return post(call, '/bundles', withFields(bundle, choices), isTrial ? { dryRun: 'true' } : {});
 }

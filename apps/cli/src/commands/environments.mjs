@@ -1,7 +1,7 @@
 // Keeps a deploy from giving a server the variables of another environment.
 import { isDeepStrictEqual } from 'node:util';
 import { wrongUsage } from '../base/command-failure.mjs';
-import { environmentNamed, isExclusive, readSettings } from '../folder/settings.mjs';
+import { environmentNamed, readSettings } from '../folder/settings.mjs';
 
 /**
  * Throws if the deploy must not continue, and otherwise returns the warnings.
@@ -28,9 +28,7 @@ export function checkEnvironment({ server, options }, reader) {
   const names = rivals.map(({ name }) => name).join(' and ');
   const fault = `${server.address} is also the server of ${names}, with other variables`;
   const advice = 'Give each environment a server of its own';
-  if (!isExclusive(reader) || options['take-over'])
+  if (options['take-over'])
     return [`${fault}. This deploy replaces them with those of ${options.env}. ${advice}.`];
-  throw wrongUsage(
-    `${fault}. The project is exclusive, so nothing was deployed. ${advice}, or deploy with --take-over.`,
-  );
+  throw wrongUsage(`${fault}, so nothing was deployed. ${advice}, or deploy with --take-over.`);
 }

@@ -18,12 +18,11 @@ function check(settings: object, options: { space?: string; 'take-over'?: true }
   return checkEnvironment({ server, options: { env: 'staging', ...options } }, reader);
 }
 
-test('environments with other variables share no space in an exclusive project, and else get a warning', () => {
-  const warned = [expect.stringContaining('also the server of production, with other variables')];
-  const exclusive = { exclusive: true };
-  expect(check({})).toEqual(warned);
-  expect(() => check(exclusive)).toThrow('nothing was deployed');
-  expect(check(exclusive, { 'take-over': true })).toEqual(warned);
-  expect(check(exclusive, { space: 'class' })).toEqual([]);
-  expect(check({ ...exclusive, env: { MAIL: 'send' } })).toEqual([]);
+test('environments with other variables share no space, unless the deploy takes it over', () => {
+  expect(() => check({})).toThrow('nothing was deployed');
+  expect(check({}, { 'take-over': true })).toEqual([
+    expect.stringContaining('also the server of production, with other variables'),
+  ]);
+  expect(check({}, { space: 'class' })).toEqual([]);
+  expect(check({ env: { MAIL: 'send' } })).toEqual([]);
 });

@@ -43,10 +43,10 @@ function commandFor(ids) {
  * @param {Forgotten} answer
  * @param {boolean} isDryRun
  */
-function detailsOf({ gone = [], kept = [] }, isDryRun) {
+function detailsOf({ gone = [], kept = [] }, isDryRun, isChosen = false) {
   const lines = byReason(gone).map((groups) => `  ${lineOf(groups)}`);
-  if (isDryRun && gone.some(({ reason }) => reason === 'shared-starter'))
-    lines.push('With --own, runs that were only started by the same run are kept.');
+  if (!isChosen && gone.some(({ reason }) => reason === 'shared-starter'))
+    lines.push('Choose --own to keep the runs that were only started by the same run, or --all.');
   for (const groups of byReason(kept))
     lines.push(
       `${isDryRun ? 'Would keep' : 'Kept'}: ${lineOf(groups).replace('Runs', 'runs')} ${groups[0]?.remedy}`,
@@ -62,8 +62,10 @@ export async function forget({ server, operands, options }) {
     prefix: prefixes = [],
     run: invocations = [],
     'dry-run': dryRun,
-    own,
+    all,
   } = options;
+  if (all && options.own) throw wrongUsage("Choose one of '--own' and '--all'.");
+  const own = all ? false : options.own;
   const keys = [...operands, ...key];
   if (keys.length + prefixes.length + invocations.length === 0)
     throw wrongUsage('Name a KEY, a --prefix or a --run.');
@@ -78,7 +80,10 @@ export async function forget({ server, operands, options }) {
   await print(
     `${dryRun ? 'Would forget' : 'Forgot'} ${counted(answer.keys, 'key')} and ${counted(answer.invocations, 'run')}.`,
   );
-  for (const line of [...detailsOf(answer, dryRun === true), ...(answer.warnings ?? [])])
+  for (const line of [
+    ...detailsOf(answer, dryRun === true, own !== undefined),
+    ...(answer.warnings ?? []),
+  ])
     await remark(line);
   return undefined;
 }

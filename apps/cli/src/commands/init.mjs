@@ -1,5 +1,4 @@
 // `stormglass new` and `stormglass init`: the first files of a folder.
-import { randomBytes } from 'node:crypto';
 import {
   cpSync,
   existsSync,
@@ -12,7 +11,7 @@ import {
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve } from 'node:path';
 import { entryPathsOf, LISTS, REQUIREMENTS_FILE, SETTINGS_FILE } from '../folder/folder-layout.mjs';
-import { projectNameOf } from '../folder/project-name.mjs';
+import { newProjectName, packageNameOf } from '../folder/project-name.mjs';
 import { unreachable, wrongUsage } from '../base/command-failure.mjs';
 import { remark } from '../base/output.mjs';
 import { locateKit } from '../kit/locate-kit.mjs';
@@ -111,7 +110,8 @@ async function provideKit(folder, isNew) {
     folder,
     'package.json',
     jsonFile({
-      name: projectNameOf(folder),
+      // Without a project in the settings, this name is the project's.
+      name: isNew ? packageNameOf(folder) : newProjectName(folder),
       private: true,
       ...(isNew && { type: 'module' }),
       scripts: { test: 'node --test' },
@@ -168,7 +168,7 @@ async function initPython(folder) {
       await remark(`For tests to import stormglass: pip install -e ./${PYTHON_KIT}`);
   const advice = '# The packages of the Python functions, one per line, such as numpy>=2\n';
   await writeIfMissing(folder, REQUIREMENTS_FILE, advice);
-  const settings = jsonFile({ project: projectNameOf(folder) });
+  const settings = jsonFile({ project: newProjectName(folder) });
   if (!existsSync(join(folder, SETTINGS_FILE)))
     await writeIfMissing(folder, SETTINGS_FILE, settings, ['package.json']);
   // A file of its own would hide the settings in pyproject.toml.
@@ -217,7 +217,7 @@ Without one, in the folder:
 }
 
 const RACES = `stormglass races NAME '{"id": 1}' --key 'KEY=1' --save test/NAME.race.json   # finds lost updates
-stormglass races --strict test/*.race.json                                   # repeats the saved searches`;
+stormglass races                                                             # searches the whole folder`;
 
 /** @param {boolean} python `stormglass races` cannot play Python functions */
 function notesForAssistants(python) {
@@ -238,6 +238,14 @@ function notesForAssistants(python) {
   );
 }
 
+/** @param {string} folder */
+const writeSettings = (folder) =>
+  writeIfMissing(
+    folder,
+    SETTINGS_FILE,
+    jsonFile({ project: newProjectName(folder), exclusive: true }),
+  );
+
 /** @param {import('./command-call.mjs').CommandCall} call */
 export async function newProject({ operands: [folder = '.'], options: { python = false } }) {
   if (isProject(folder))
@@ -245,9 +253,7 @@ export async function newProject({ operands: [folder = '.'], options: { python =
       `${folder} is already a project. \`stormglass init\` adds the files that it lacks.`,
     );
   prepareKit(folder, python);
-  // Two people's folders may have one name.
-  const project = `${projectNameOf(folder)}-${randomBytes(3).toString('hex')}`;
-  await writeIfMissing(folder, SETTINGS_FILE, jsonFile({ project, exclusive: true }));
+  await writeSettings(folder);
   await writeIfMissing(folder, 'AGENTS.md', notesForAssistants(python));
   await fill(folder, python);
 }
@@ -256,8 +262,6 @@ export async function newProject({ operands: [folder = '.'], options: { python =
 export async function init({ operands: [folder = '.'], options: { python = false } }) {
   const isNew = !isProject(folder);
   prepareKit(folder, python);
-  // A script makes its folder from scratch for each deploy, and that has to be the same project.
-  const settings = jsonFile({ project: projectNameOf(folder), exclusive: true });
-  if (isNew) await writeIfMissing(folder, SETTINGS_FILE, settings);
+  if (isNew) await writeSettings(folder);
   await fill(folder, python);
 }

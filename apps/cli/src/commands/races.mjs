@@ -1,6 +1,6 @@
 // `stormglass races`: reads the folder and the options, has the Lab search, and prints its verdict.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
+import { basename, dirname, posix } from 'node:path';
 import { CommandFailure, EXIT_CODES, unreadable, wrongUsage } from '../base/command-failure.mjs';
 import { print } from '../base/output.mjs';
 import {
@@ -20,7 +20,7 @@ import { splitTarget } from './target.mjs';
  * @typedef {import('../base/command-failure.mjs').Problem} Problem
  * @typedef {(request: string) => Promise<{ code: number, output: string }>} SearchRaces
  *   the request and the output are JSON (packages/lab/src/commands/races/race-request.ts)
- * @typedef {{ verdict: 'holds' | 'race' | 'no-verdict', lines: string[], test: object }} Verdict
+ * @typedef {{ verdict: 'holds' | 'race' | 'no-verdict', lines: string[], test: object, subject?: string }} Verdict
  */
 
 /** The exit code of each verdict. Of several files, the first of these that any has decides. */
@@ -66,13 +66,23 @@ function rivalOf(option) {
   return { ...splitTarget(name), arguments: parseJsonObject(json, `--with ${name}`) };
 }
 
+/** The files `*.race.json` in the folder itself, and at any depth in its tests. */
+function savedTests() {
+  const reader = new FolderReader('.');
+  return [...reader.list('.'), ...reader.filesBelow('test'), ...reader.filesBelow('tests')]
+    .filter((path) => path.endsWith('.race.json'))
+    .map((path) => posix.normalize(path));
+}
+
 /** @param {CommandCall} call */
 async function questionsOf({ operands, options }) {
   const [name = '', json = '{}', extra] = operands;
-  if (isFile(name)) {
+  if (name === '' && (options.with ?? options.save) !== undefined)
+    throw wrongUsage("'--with' and '--save' need the NAME of a function or a DAG.");
+  if (name === '' || isFile(name)) {
     if (options.with) throw wrongUsage("A saved test has its own rivals, and takes no '--with'.");
     if (options.save && operands.length > 1) throw wrongUsage("'--save' takes one test.");
-    const questions = operands.map(questionOfFile);
+    const questions = (name === '' ? savedTests() : operands).map(questionOfFile);
     // Other variables may choose another branch, in which the test passes with the race still there.
     for (const { file, experiment } of questions)
       if (options.env === undefined && 'environment' in experiment)
@@ -133,19 +143,20 @@ function responsesOf(file) {
  * @param {FolderBundle} bundle
  * @param {readonly object[]} questions
  */
-function requestOf({ options }, bundle, questions) {
+function requestOf({ operands, options }, bundle, questions) {
   /** @type {{ functions: { name: string }[] }} */
   const sent = JSON.parse(bundle.text);
   return JSON.stringify({
     bundle: sent,
     entries: Object.fromEntries(sent.functions.map(({ name }) => [name, bundle.pathOf(name)])),
     questions,
+    searchesFolder: operands.length === 0,
     data: dataOf(options.key ?? []),
     level: options.level,
     rule: options.rule && ruleOf(options.rule),
     responses: options.responses && responsesOf(options.responses),
     allow: listOf(options.allow) ?? [],
-    strict: options.strict,
+    isStrict: options['no-strict'] !== true,
     budget: options.budget,
   });
 }
@@ -167,32 +178,43 @@ function checkSavePath(file) {
 /**
  * @param {string} file
  * @param {Verdict} verdict
- * @param {string | undefined} environment
+ * @param {CommandCall['options']} options
+ * @param {boolean} isNew the search was not that of a saved test
  */
-function save(file, { test }, environment) {
+function save(file, { test }, options, isNew) {
+  const followsFolder = (isNew && options.level === undefined) || undefined;
+  const saved = { ...test, environment: options.env, followsFolder };
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${JSON.stringify({ ...test, environment }, undefined, 2)}\n`);
+  writeFileSync(file, `${JSON.stringify(saved, undefined, 2)}\n`);
 }
 
 /**
  * @param {CommandCall} call
  * @param {readonly (Verdict | CommandFailure)[]} answers
+ * @param {readonly (string | undefined)[]} files for each answer, its saved test if it has one
  */
-async function tell({ operands, options }, answers) {
+async function tell({ operands, options }, answers, files) {
   const searches = answers.map((answer, at) => {
-    const file = isFile(operands[0] ?? '') ? operands[at] : undefined;
+    const file = files[at];
     if (answer instanceof CommandFailure)
-      return { file, verdict: 'refused', problem: answer.problem, lines: [answer.message] };
+      return {
+        file,
+        subject: undefined,
+        verdict: 'refused',
+        problem: answer.problem,
+        lines: [answer.message],
+      };
     return { file, ...answer, test: undefined };
   });
   const [verdict, exitCode] =
     VERDICTS.find(([name]) => searches.some((search) => search.verdict === name)) ?? VERDICTS[1];
   // A reader that has had enough must not turn a race into a success.
   process.exitCode = exitCode;
-  const texts = searches.map(({ file, lines }) =>
-    (searches.length === 1 ? lines : [file, ...lines.map((line) => line && `  ${line}`)]).join(
-      '\n',
-    ),
+  const texts = searches.map(({ file, subject, lines }) =>
+    (operands.length > 0 && searches.length === 1
+      ? lines
+      : [file ?? subject, ...lines.map((line) => line && `  ${line}`)]
+    ).join('\n'),
   );
   const shown = searches.map(({ lines: _lines, ...search }) => search);
   await print(options.json ? JSON.stringify({ verdict, searches: shown }) : texts.join('\n'));
@@ -225,8 +247,12 @@ export async function races(call, searchRaces) {
   const answers = answered.answers.map((answer) =>
     'problem' in answer ? failureOf(answer.problem) : answer,
   );
+  if (answers.length === 0)
+    throw wrongUsage('No function of this folder uses `cloud`, so there is nothing to search.');
   const [only] = answers.length === 1 ? answers : [];
   if (only instanceof CommandFailure) throw only;
-  if (only !== undefined && options.save !== undefined) save(options.save, only, options.env);
-  return tell(call, answers);
+  const files = questions.map((question) => ('file' in question ? question.file : undefined));
+  if (only !== undefined && options.save !== undefined)
+    save(options.save, only, options, files[0] === undefined);
+  return tell(call, answers, files);
 }

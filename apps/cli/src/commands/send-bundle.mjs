@@ -17,7 +17,6 @@ import { withFields } from '../base/user-text.mjs';
  * @property {Record<string, Record<string, string>>} [packages]
  * @property {string[]} [partlyLoaded]
  * @property {{ name: string, from: string, to: string }[]} [formChanges]
- * @property {string[]} [keptPorts]
  * @property {Warning[]} [warnings]
  * @property {{ dag: string, id?: string, detail: string }[]} [dagWarnings]
  * @property {{ trigger: string, id?: string, detail: string }[]} [triggerWarnings]
@@ -26,8 +25,7 @@ import { withFields } from '../base/user-text.mjs';
  * @property {{ name: string, setting: string, from?: unknown, to?: unknown }[]} [settingChanges]
  * @property {string} [project]
  * @property {{ name: string, project: string }[]} [takenOver]
- * @property {string[]} [ofOtherFolder]
- * @property {{ name: string, project: string }[]} [spared]
+ * @property {{ name: string, project?: string }[]} [spared]
  * @property {WaitingRuns[]} [waitingRuns]
  * @property {{ dag: string, moved: string[], unfit: { id: string, detail: string }[] }[]} [moves]
  * @typedef {{ name: string, suspended: number, starts: number, unfitStarts: number }} WaitingRuns
@@ -99,6 +97,8 @@ function remarksOnWaiting({ name, suspended, starts, unfitStarts }) {
 const remarksOnSpared = (spared) =>
   Array.from(new Set(spared.map(({ project }) => project)), (project) => {
     const names = spared.flatMap((one) => (one.project === project ? one.name : []));
+    if (project === undefined)
+      return `--prune leaves what this project has not deployed: ${names.join(', ')}.`;
     return (
       `--prune leaves what the project ${project} has deployed: ${names.join(', ')}. ` +
       `If that is a former name of this folder, prune once with "project": ${JSON.stringify(project)} in stormglass.json.`
@@ -126,10 +126,6 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
     ...(answer.formChanges ?? []).map(
       ({ name, from, to }) => `functions/${name}: its form changes from ${from} to ${to}.`,
     ),
-    ...(answer.keptPorts ?? []).map(
-      (name) =>
-        `functions/${name} keeps its ports, though its source looks like another platform's. Name its "form" to change that.`,
-    ),
     // Functions that share a file have the same warning.
     ...new Set(
       (answer.warnings ?? []).map(
@@ -152,17 +148,8 @@ export function remarksOn({ server: { address, space }, options }, answer, pathO
       : [`That was a deploy of the project ${answer.project}.`]),
     ...(answer.takenOver ?? []).map(
       ({ name, project }) =>
-        `${name} belonged to the project ${project}, and this deploy takes it over. A ` +
-        'project with "exclusive": true allows that only with --take-over.',
+        `${name} belonged to the project ${project}, and this deploy takes it over.`,
     ),
-    ...(answer.ofOtherFolder === undefined
-      ? []
-      : [
-          'warning: This deploy replaces or deletes what another folder of the same project ' +
-            `has deployed: ${answer.ofOtherFolder.join(', ')}. If that folder is another ` +
-            'service, run `stormglass rollback`, and give this folder a different "project" in ' +
-            'stormglass.json.',
-        ]),
     ...(answer.settingChanges ?? []).flatMap(({ name, setting, to }) =>
       setting === 'rollbackOn4xx' && to === undefined
         ? `${name}: without "rollbackOn4xx" in its "http", a run that answers 400 to 499 after a write fails.`
@@ -270,7 +257,8 @@ export async function tell(call, answer) {
 /**
  * @param {import('./command-call.mjs').CommandCall} call
  * @param {string} bundle JSON text
- * @param {{ onConflict?: string | undefined, enableTriggers?: boolean | undefined }} choices
+ * @param {{ onConflict?: string | undefined, enableTriggers?: boolean | undefined,
+ *   runKeyTriggers?: boolean | undefined }} choices
  */
 export const sendBundle = async (call, bundle, choices) =>
   tell(call, await post(call, '/bundles', withFields(bundle, choices)));

@@ -1,13 +1,13 @@
-// The project that `init` names after its folder, and how deploys tell two such folders apart.
-import { createHash } from 'node:crypto';
+// The name of a new project, and how deploys tell folders without a project apart.
+import { createHash, randomBytes } from 'node:crypto';
 import { hostname } from 'node:os';
 import { basename, resolve } from 'node:path';
 
 /**
- * A name that npm takes, by which deploys tell this folder from others.
+ * A name that npm takes.
  * @param {string} folder
  */
-export function projectNameOf(folder) {
+export function packageNameOf(folder) {
   const words = basename(resolve(folder))
     .toLowerCase()
     .match(/[a-z\d]+/gu);
@@ -17,16 +17,18 @@ export function projectNameOf(folder) {
 }
 
 /**
- * Folders of one name are one project after `init`, though they may be two services. So the server learns
- * which of them deploys, but not where it lies. `undefined` if somebody has chosen the project's name.
- *
+ * It has a random ending, since two people's folders may have one name.
  * @param {string} folder
- * @param {string | undefined} project
  */
-export const folderIdOf = (folder, project) =>
-  project === projectNameOf(folder)
-    ? createHash('sha256')
-        .update(`${hostname()}\n${resolve(folder)}`)
-        .digest('hex')
-        .slice(0, 16)
-    : undefined;
+export const newProjectName = (folder) =>
+  `${packageNameOf(folder)}-${randomBytes(3).toString('hex')}`;
+
+/**
+ * Tells the server which folder deploys, but not where it lies.
+ * @param {string} folder
+ */
+export const folderIdOf = (folder) =>
+  createHash('sha256')
+    .update(`${hostname()}\n${resolve(folder)}`)
+    .digest('hex')
+    .slice(0, 16);

@@ -72,6 +72,17 @@ function changesIn(folder, plan) {
 }
 
 /**
+ * The files that `writeFolder` would change or remove.
+ *
+ * @param {string} folder
+ * @param {Plan} plan
+ */
+export const filesChangedBy = (folder, plan) => [
+  ...lackingIn(folder, plan).map(({ file }) => file),
+  ...plan.replaced,
+];
+
+/**
  * The blobs to download before `writeFolder`.
  *
  * @param {string} folder

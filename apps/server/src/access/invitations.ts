@@ -27,6 +27,11 @@ export const untilOf = ({ untilMs }: { readonly untilMs: number }): string =>
 const latestEndMs = (inviter: PersonDetail): number =>
   inviter.role === 'owner' ? Infinity : expiryMs(inviter);
 
+const ONLY_OWNER = fail({
+  type: 'role-needed',
+  detail: "Only the owner may allow guests' code without a jail.",
+});
+
 interface InvitationDependencies {
   readonly cluster: TableCluster;
   readonly signIns: SignIns;
@@ -71,6 +76,10 @@ export class Invitations {
     return this.#records.values().findLast(({ title }) => title !== undefined)?.title;
   }
 
+  allowsUnjailedCode(): boolean {
+    return this.#records.values().some(({ allowsUnjailedCode }) => allowsUnjailedCode === true);
+  }
+
   secretOf({ id, role }: Pick<Invitation, 'id' | 'role'>): string {
     const seed = this.#signIns.keyedHash(`invitation ${id}`);
     return role === 'present' ? linkSecretOf(seed) : codeOf(seed);
@@ -91,7 +100,8 @@ export class Invitations {
   }
 
   async create(body: InvitationBody, by: PersonDetail): Promise<Result<Invitation>> {
-    const { role, title, until, peopleMax = PLACES_DEFAULT } = body;
+    const { role, title, until, peopleMax = PLACES_DEFAULT, allowsUnjailedCode } = body;
+    if (allowsUnjailedCode && by.role !== 'owner') return ONLY_OWNER;
     const failure = this.#makeRoom();
     if (failure !== undefined) return fail(failure);
     let id = newId();
@@ -109,6 +119,7 @@ export class Invitations {
       untilMs,
       isEnded: false,
       peopleMax,
+      ...(allowsUnjailedCode && { allowsUnjailedCode }),
     };
     await this.#records.set(id, invitation);
     return succeed(invitation);
@@ -128,12 +139,20 @@ export class Invitations {
         type: 'invitation-over',
         detail: 'This invitation was ended. Make a new one.',
       });
-    const { title = before.title, until, peopleMax = before.peopleMax } = patch;
+    const { title = before.title, until, peopleMax = before.peopleMax, allowsUnjailedCode } = patch;
+    if (allowsUnjailedCode && by.role !== 'owner') return ONLY_OWNER;
     const wantedMs = until === undefined ? before.untilMs : this.#clampedMs(until);
     const untilMs = Math.min(wantedMs, Math.max(before.untilMs, latestEndMs(by)));
     const inviter =
       untilMs > Math.max(before.untilMs, this.#inviterEndMs(before)) ? by.person : before.by;
-    const invitation = { ...before, title: title || undefined, by: inviter, untilMs, peopleMax };
+    const invitation = {
+      ...before,
+      title: title || undefined,
+      by: inviter,
+      untilMs,
+      peopleMax,
+      ...(allowsUnjailedCode && { allowsUnjailedCode }),
+    };
     const people =
       until === undefined ? [] : this.peopleOf(before).filter(({ role }) => mayManage(by, role));
     await Promise.all([

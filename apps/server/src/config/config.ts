@@ -164,8 +164,8 @@ const environment = z.object({
   PREVIEWS: z.enum(['on', 'off']).default('on'),
   /** `offline` uses the installed packages only, and never asks a registry. Default `online`. */
   PACKAGES: z.enum(['online', 'offline']).default('online'),
-  /** `required` refuses to run functions and builds without their jail. Default `optional`. */
-  JAIL: z.enum(['optional', 'required']).default('optional'),
+  /** A jail is needed by every space but `main` with `guests`, the default, and by all with `required`. */
+  JAIL: z.enum(['optional', 'guests', 'required']).default('guests'),
   /** The interpreter of Python functions: a path, or a name on the PATH. Default `python3`. */
   PYTHON: z
     .string()
@@ -275,6 +275,7 @@ export interface Config {
   readonly hasPreviews: boolean;
   readonly arePackagesOffline: boolean;
   readonly isJailRequired: boolean;
+  readonly doGuestsNeedJail: boolean;
   readonly python: PythonConfig;
   readonly token: string | undefined;
   readonly secretsKey: string | undefined;
@@ -423,6 +424,7 @@ export function readConfig(variables: NodeJS.ProcessEnv): ConfigResult {
     hasPreviews: values.PREVIEWS === 'on',
     arePackagesOffline: values.PACKAGES === 'offline',
     isJailRequired: values.JAIL === 'required',
+    doGuestsNeedJail: values.JAIL !== 'optional',
     python: pythonOf(values, devices),
     token,
     secretsKey: values.SECRETS_KEY,

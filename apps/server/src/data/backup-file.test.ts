@@ -44,6 +44,7 @@ test('a flipped bit is refused, or changes no frame', async () => {
 
 test.each([
   ['', 'is empty'],
+  ['BZh91AY&SY', 'is compressed, so decompress it first'],
   ['my notes', 'is not a file that `stormglass backup` has made'],
   ['Stormglass backup 2\n…', 'newer release'],
 ])('%j is refused: %s', async (text, cause) => {

@@ -101,10 +101,14 @@ class ByteReader {
 
 const CUT = 'is truncated: its end is missing';
 const DAMAGED = 'is damaged';
+/** The first bytes of gzip, zstd, xz, bzip2 and zip. */
+const COMPRESSED = /^(?:1f8b|28b52ffd|fd377a58|425a68|504b0304)/u;
 
 function checkFirstLine(line: Buffer): void {
   if (line.equals(FIRST_LINE)) return;
   if (line.length === 0) throw new UnreadableBackup('is empty');
+  if (COMPRESSED.test(line.toString('hex')))
+    throw new UnreadableBackup('is compressed, so decompress it first');
   if (FIRST_LINE.subarray(0, line.length).equals(line)) throw new UnreadableBackup(CUT);
   throw new UnreadableBackup(
     line.toString().startsWith(BACKUP_BEGINNING)

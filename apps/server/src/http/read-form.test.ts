@@ -23,7 +23,11 @@ test.each([
       ['x', ''],
     ],
   ],
-  ['tag=J\xF6rg', '', [['tag', 'Jörg']]],
+  [
+    'tag=J\xF6rg',
+    '',
+    'The form has bytes that are not valid in utf-8. State their charset in the Content-Type.',
+  ],
   ['t=%93%FA', '; charset="Shift_JIS"', [['t', '日']]],
   [
     'charset=koi8-r&t=%C4%C1',
@@ -41,7 +45,11 @@ test.each([
       ['t', 'ö'],
     ],
   ],
-  ['tag=J%F6rg', '; charset=utf-8', 'The form has bytes that are not valid in its charset, utf-8.'],
+  [
+    'tag=J%F6rg',
+    '; charset=utf-8',
+    'The form has bytes that are not valid in utf-8. State their charset in the Content-Type.',
+  ],
   ['tag=J%F6rg', '; charset=martian', 'The form has the unknown charset martian.'],
 ])('the form %s%s', (body, parameters, expected) => {
   expect(shown(readUrlEncoded(latin1(body), FORM + parameters))).toEqual(expected);

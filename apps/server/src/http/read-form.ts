@@ -33,9 +33,7 @@ const tooMany = (kind: string, limit: number): Result<never> =>
     detail: `A ${kind} form may have at most ${limit.toLocaleString('en')} fields. Send it in parts.`,
   });
 
-/** Bytes of no stated character set are UTF-8 if they can be, and else what older senders use. */
-function decode(bytes: Uint8Array, stated: string | undefined): string {
-  const charset = stated ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252');
+function decode(bytes: Uint8Array, charset = 'utf-8'): string {
   try {
     return new TextDecoder(charset, { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch (error) {
@@ -43,7 +41,7 @@ function decode(bytes: Uint8Array, stated: string | undefined): string {
     throw new UnreadableForm(
       error instanceof RangeError
         ? `The form has the unknown charset ${name}.`
-        : `The form has bytes that are not valid in its charset, ${name}.`,
+        : `The form has bytes that are not valid in ${name}. State their charset in the Content-Type.`,
     );
   }
 }
@@ -113,7 +111,7 @@ function entryOf(part: MultipartPart, charset: string | undefined): FormEntry {
   const bytes = isBase64 ? Buffer.from(part.text, 'base64') : part.bytes;
   const name = disposition.has('filename*') ? part.filename : disposition.get('filename');
   const stated = charsetIn(type);
-  const isText = FIELD_TYPE.test(type) || stated !== undefined || isUtf8(bytes);
+  const isText = FIELD_TYPE.test(type) || stated !== undefined;
   if (name === undefined && isText) return [field, decode(bytes, stated ?? charset)];
   return [field, { name: name ?? '', type: type.toLowerCase() || 'text/plain', bytes }];
 }

@@ -18,7 +18,14 @@ import {
   type SpaceControl,
   sweepDeliveries,
 } from '@stormglass/control';
-import { type FunctionDefinition, hasAllLabels, MAIN_SPACE, START_LIMITS } from '@stormglass/core';
+import {
+  fail,
+  type Failure,
+  type FunctionDefinition,
+  hasAllLabels,
+  MAIN_SPACE,
+  START_LIMITS,
+} from '@stormglass/core';
 import { draftIdOf, problemOf } from '@stormglass/contract';
 import {
   type HistorySettings,
@@ -79,6 +86,8 @@ export interface ServicesDependencies {
   readonly historyThread?: HistoryThread;
   /** The address of the space's studio. */
   readonly studioUrl?: (() => string) | undefined;
+  /** Why spaces other than `main` may not run code now. */
+  readonly refusalOfGuestCode?: (() => Failure | undefined) | undefined;
   /** `REPEATS_MAX`. */
   readonly repeatsMax?: number | undefined;
   readonly cipher: Cipher;
@@ -103,6 +112,8 @@ function withApiServices(
   const { catalog, triggers, batches, runs, history, secrets, masking } = parts;
   const draftFunction = makeFunctionDrafter({ ...deps, catalog });
   const loadFunctions: FunctionLoader = async (all) => {
+    const refusal = cluster.space === MAIN_SPACE ? undefined : deps.refusalOfGuestCode?.();
+    if (refusal !== undefined) return fail(refusal);
     // A Python module may open a device that only other machines have.
     const definitions: FunctionDefinition[] = [];
     for (const fn of all) {
@@ -174,6 +185,7 @@ export function manageServices(deps: ServicesDependencies): ManagedServices<Spac
     keepsValues: valueChanges !== undefined,
     settings: [outboundHosts, secrets],
     whenAble: () => Promise.all([cluster.whenWorkersJoined(), opened]),
+    refusalOfCode: isMain ? undefined : deps.refusalOfGuestCode,
     refusalBySla: isMain ? (target) => deps.scaling.admit(target) : undefined,
     checkBeforeReading: isMain ? (...call) => deps.scaling.admitUnread(...call) : undefined,
     loops: {

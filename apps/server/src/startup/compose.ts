@@ -2,6 +2,7 @@
  * The composition root: wires services, routes and the live stream to a running cluster. Every machine has
  * this app. The controller's services start when its term begins, which on a single server is immediately.
  */
+import { GuestCode } from '../spaces/guest-code.ts';
 import { randomUUID } from 'node:crypto';
 import type { Server } from 'node:http';
 import type { RuntimeEvent } from '@stormglass/contract';
@@ -164,6 +165,8 @@ export interface AppDependencies {
   readonly queueMs?: number | undefined;
   /** `STUDIO_URL`. */
   readonly studioUrl?: string | undefined;
+  /** True unless `JAIL` is `optional`. */
+  readonly doGuestsNeedJail?: boolean | undefined;
   /** `HOLD`. */
   readonly startsOnHold?: boolean | undefined;
   /** `REPEATS_MAX`. */
@@ -224,6 +227,7 @@ function makeContext(
     dataDir: dependencies.keyFolder,
     givenKey: dependencies.secretsKey,
   });
+  const guestCode = new GuestCode(cluster, dependencies.doGuestsNeedJail === true);
   const spaces = new ServerSpaces(
     {
       cluster,
@@ -232,6 +236,7 @@ function makeContext(
       history,
       mirrorsHistory: dependencies.mirrorsHistory === true,
       repeatsMax: dependencies.repeatsMax,
+      refusalOfGuestCode: guestCode.refusal,
       studioUrl: () => dependencies.studioUrl ?? '',
       ...(dependencies.historyThread && { historyThread: dependencies.historyThread }),
       endpoints,
@@ -253,6 +258,7 @@ function makeContext(
   const context: ServerContext = {
     ...spaces.main.services,
     spaces,
+    guestCode,
     signIns,
     classHooks,
     lessons: new LessonStore(cluster),
@@ -384,14 +390,15 @@ async function makeParts(
     hostsOf: (space) => loadedHostsOf(context.spaces, space),
     onBug: cluster.ports.onBug,
   });
+  const classroom = new Classroom({
+    ...context,
+    shop: classShop(context.spaces),
+    ownerSecret: security.ownerSecret,
+    server: app.server,
+  });
+  context.guestCode.isAllowedByOwner = () => classroom.invitations.allowsUnjailedCode();
   return {
-    ...{ stopCounting, machineHistory, telemetry, outbound },
-    classroom: new Classroom({
-      ...context,
-      shop: classShop(context.spaces),
-      ownerSecret: security.ownerSecret,
-      server: app.server,
-    }),
+    ...{ stopCounting, machineHistory, telemetry, outbound, classroom },
     autoscaler: new Autoscaler({ cluster, own: scaling }),
     compactions: makeCompactions(context, logger),
   };
@@ -415,7 +422,7 @@ function allRoutes(context: ServerContext, parts: Parts): readonly Endpoint[] {
     ...lectureRoutes(context),
     ...eventRoutes(),
     ...CLASS_ROUTES.flatMap((routesOf) => routesOf(classroom)),
-    ...classRoutes(classroom, context.cluster),
+    ...classRoutes(classroom, context.guestCode),
     ...roundRoutes(context, classroom.rounds),
     ...healthRoutes(context),
     ...inSpaces(context, (inSpace) => [copyRoute(inSpace)]).prefixed,

@@ -206,6 +206,7 @@ export function appSettingsOf(
       isJailRequired: config.isJailRequired,
     }),
     security: config,
+    doGuestsNeedJail: config.doGuestsNeedJail,
     workers: config.workers,
     queueMs: config.queueMs,
     repeatsMax: config.repeatsMax,

@@ -8,7 +8,7 @@ import { bundleBody, type Problem } from '@stormglass/contract';
 import { BundleImporter, type FunctionDrafter } from '@stormglass/control';
 import { type MemoryServer, NO_ENDPOINTS } from '@stormglass/control/memory';
 import { fail, type FunctionDefinition, settingsOf, succeed } from '@stormglass/core';
-import { readPython } from '@stormglass/functions/python';
+import { readPythonToSave } from '@stormglass/functions/python';
 import type { BuildPlan } from '@stormglass/functions/source';
 import { type Callee, type Entry, loadFunction, planInTest } from '@stormglass/functions/testing';
 import { migrateBundle } from '@stormglass/migrations';
@@ -37,7 +37,7 @@ const withPythonPorts =
   (draft: FunctionDrafter): FunctionDrafter =>
   async (name, body, options) => {
     if (body.language !== 'python') return draft(name, body, options);
-    const entry = readPython(body.source, body);
+    const entry = readPythonToSave(body.source, body);
     if (!entry.ok) return fail({ ...entry.failure, function: name });
     const { form, parameters } = entry.value;
     const isHandler = form !== 'ports' && form !== 'cloudburst';

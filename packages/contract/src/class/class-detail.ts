@@ -25,6 +25,8 @@ export const classDetail = z.object({
   wsl: z.enum(['nat', 'shared']).optional(),
   /** Present if workers run without a jail: `missing` on Linux, `unsupported` on other systems. */
   noJail: z.enum(['missing', 'unsupported']).optional(),
+  /** Present while, for want of a jail, only `main` runs code. */
+  isGuestCodeRefused: z.literal(true).optional(),
 });
 export type ClassDetail = z.infer<typeof classDetail>;
 

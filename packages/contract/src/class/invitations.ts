@@ -16,6 +16,8 @@ export const invitationPatch = z.strictObject({
   until: givenTime.optional(),
   /** Default 200. */
   peopleMax: z.number().int().min(1).max(PEOPLE_MAX).optional(),
+  /** From the owner: until the class closes, all spaces may run code although there is no jail. */
+  allowsUnjailedCode: z.literal(true).optional(),
 });
 export type InvitationPatch = z.infer<typeof invitationPatch>;
 

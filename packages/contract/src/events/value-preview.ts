@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import {
+  amountOfShares,
   clockOfWrite,
   compareTexts,
   copyOfText,
@@ -100,5 +101,8 @@ export const counterShare = z.object({ writer: z.string(), amount: z.number() })
 /** `undefined` unless the capsule is a counter. */
 export function sharesOf(capsule: Capsule): z.infer<typeof counterShare>[] | undefined {
   if (capsule.kind !== 'counter') return undefined;
-  return [...capsule.shares].map(([writer, { up, down }]) => ({ writer, amount: up - down }));
+  return [...capsule.shares].map(([writer, share]) => ({
+    writer,
+    amount: amountOfShares([share]),
+  }));
 }

@@ -58,13 +58,15 @@ export const bundleBody = bundle.extend({
   onConflict: z.enum(conflictChoices).optional(),
   /** Without it, new triggers arrive disabled. */
   enableTriggers: z.boolean().optional(),
+  /** Without it, the bundle's keys start no key trigger. */
+  runKeyTriggers: z.boolean().optional(),
   /** The bundle is a whole service: each changed function must load, and a rollback can undo it. */
   deploy: z.boolean().optional(),
   /** Names the service, so that others can share its space. Needs `deploy`. */
   project: z.string().min(1).max(214).optional(),
   /** The project replaces no other's definitions, and no other replaces its own. Needs `project`. */
   exclusive: z.boolean().optional(),
-  /** Tells apart the folders that deploy one project, for `ofOtherFolder` in the answer. Any text will do. */
+  /** Tells apart the folders that have no project, so that each prunes only its own. Any text will do. */
   folder: z.string().max(64).optional(),
   /** Replaces other projects' definitions all the same. */
   takeOver: z.boolean().optional(),
@@ -124,8 +126,6 @@ export const bundleImported = z.object({
   deleted: names.optional(),
   /** The functions that are called in another form from now on. */
   formChanges: z.array(z.object({ name: z.string(), from: z.string(), to: z.string() })).optional(),
-  /** Changed functions that keep their ports, though their source looks like another platform's. */
-  keptPorts: z.array(z.string()).optional(),
   /** The project whose deploy a rollback has undone. */
   project: z.string().optional(),
   /** The waiting runs of each function or DAG of which a deploy or a rollback changes a part. */
@@ -147,13 +147,8 @@ export const bundleImported = z.object({
   stale: names.optional(),
   /** The bundle's names that another project had deployed last. */
   takenOver: z.array(z.object({ name, project: z.string() })).optional(),
-  /**
-   * The names that the deploy replaces or deletes, and that another `folder` of its project has deployed
-   * last.
-   */
-  ofOtherFolder: names.optional(),
   /** The names that the bundle lacks and `prune` has left, since another project has deployed them last. */
-  spared: z.array(z.object({ name, project: z.string() })).optional(),
+  spared: z.array(z.object({ name, project: z.string().optional() })).optional(),
   /** The settings that the limits of the space have lowered. */
   lowered: z
     .array(z.object({ name, setting: z.string(), from: z.number(), to: z.number() }))

@@ -76,8 +76,6 @@ export const dagWarning = z.object({
   detail: z.string(),
   /** The same without the terms of the DAG's JSON, if `detail` has any. */
   plain: z.string().optional(),
-  /** It is about the edges that let its node run. The studio has marks of its own for those. */
-  isOfEdges: z.boolean().optional(),
 });
 export type DagWarning = z.infer<typeof dagWarning>;
 

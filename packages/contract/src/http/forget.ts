@@ -21,7 +21,7 @@ export const forgetBody = z
       .max(100)
       .optional(),
     invocations: z.array(z.string().min(1).max(100)).max(NAMES_MAX).optional(),
-    /** Keeps the runs that only share a starter with the person's. */
+    /** Whether the runs that only share a starter with the person's stay. Needed if there are any. */
     own: z.boolean().optional(),
     dryRun: z.boolean().optional(),
   })

@@ -253,6 +253,7 @@ export const invocationStatus = z.object({
   attempts: z.number(),
   result: z.unknown().optional(),
   results: z.record(z.string(), z.unknown()).optional(),
+  /** Lists omit it. */
   session: z.string().optional(),
   error: problem.optional(),
   /** The arguments of the request. Lists omit them if they are long. */

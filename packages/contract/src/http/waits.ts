@@ -28,7 +28,7 @@ const answerableWait = openWait.extend({
    * `answer` is the label of the one that a timeout counts as. `outcome` is `takes-edge` if the wait has an
    * edge for it, `fails` if the wait then fails, and absent if its result is `null`.
    */
-  onTimeout: consequence.extend({ answer: z.string().optional(), outcome: z.string().optional() }),
+  onTimeout: consequence.extend({ outcome: z.string().optional() }),
   /** As from `cloud.resumeUrl`. Only for a caller who may resume the run. */
   link: z.string().optional(),
 });

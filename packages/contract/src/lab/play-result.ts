@@ -74,6 +74,8 @@ export const labAccess = z.object({
   flushedStep: z.number().optional(),
   /** The step of the first `cloud.commit()` that has followed it. */
   commitStep: z.number().optional(),
+  /** The read of a `cloud.update` or its like, which asks for the newest value. */
+  isValidated: z.literal(true).optional(),
   /** A write that a failed call has undone, or a read of such a write. */
   isDropped: z.literal(true).optional(),
 });

@@ -119,6 +119,13 @@ const coverage = z.object({
    * for.
    */
   runsWithoutData: z.array(z.object({ target: z.string(), keys: z.array(z.string()) })).optional(),
+  /** The keys and prefixes that a run has looked for, spelt as in `absentKeys`. */
+  readKeys: z.array(z.string()).optional(),
+  /**
+   * The runs that never wrote, and either never read or always answered with a status of 400 or more,
+   * each with its result.
+   */
+  idleRuns: z.array(z.object({ target: z.string(), result: z.unknown().optional() })).optional(),
   /** The blind spots of all interleavings, whatever the rule has asked for. */
   blindSpots: z.array(blindSpot).optional(),
   /** The simulated time at the start, in milliseconds since 1970. Present if a function has read the date. */

@@ -110,7 +110,7 @@ function stillMade<T extends Definition>(
       nonce === undefined
         ? 'source' in now && isUnchanged(made, etag, now.source)
         : now.nonce === nonce;
-    return isMade ? [{ ...made, precondition: { ifMatch: [etag] } }] : [];
+    return isMade ? [{ ...made, precondition: { ifMatch: [etag] }, isLoad: true }] : [];
   });
 }
 

@@ -51,6 +51,7 @@ export type Names = Readonly<Record<'functions' | 'dags' | 'triggers', readonly 
 
 export interface Batch {
   readonly keys: readonly Change<KeyValue>[];
+  readonly runsKeyTriggers?: boolean | undefined;
   readonly functions: readonly Change<FunctionDraft, FunctionDefinition>[];
   /** Ordered so that each DAG follows its sub-DAGs. */
   readonly dags: readonly Change<DagDraft, Dag>[];
@@ -272,9 +273,12 @@ export class BatchWriter {
   ): Promise<Failure | undefined> {
     const { cluster, catalog, triggers } = this.#deps;
     const writeKey = async ({ draft, before }: Change<KeyValue>): Promise<Result<unknown>> => {
-      const written = await writeValue(cluster.gateway, draft, before).catch((error: unknown) =>
-        fail(failureOfRefusal(error)),
-      );
+      const written = await writeValue(
+        cluster.gateway,
+        draft,
+        before,
+        batch.runsKeyTriggers !== true,
+      ).catch((error: unknown) => fail(failureOfRefusal(error)));
       if (written.ok) tried.push({ name: draft.key, etag: written.value.etag, before });
       else if (written.failure.type !== 'version-conflict')
         tried.push({ name: draft.key, digest: digestOf(draft.value), before });

@@ -34,13 +34,13 @@ import type { SuspendedStore } from '../runs/suspended-store.ts';
 import { type BatchDependencies, digestOf, NO_HISTORY_CHANGE } from './batch-intent.ts';
 import type { Batch, BatchWriter, Change, WriteOptions } from './batch-writer.ts';
 import { buildIndexes, planIndexes, planIndexesBack, withIndexes } from './bundled-indexes.ts';
-import { formNotesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
+import { formChangesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
 import { exclusiveIn, projectDetailsIn, projectsIn } from './deploy-history.ts';
 import {
   type Deployer,
   historyOfDeploy,
   namesBeyond,
-  ofOtherFolderIn,
+  pathsDeployedFrom,
   planRollback,
   checkTakeOver,
   sparedBy,
@@ -48,7 +48,7 @@ import {
 } from './deploys.ts';
 import { type Drafts, ImportPlan, pathsOf, unlessEmpty } from './import-plan.ts';
 import { warningsOfIndex } from './index-warnings.ts';
-import { checkIneffectiveSettings } from './ineffective-refusal.ts';
+import { refusalOfDeclarations } from './ineffective-refusal.ts';
 import { IF_ABSENT, inParts, type KeyValue, keyValueOf, normalized } from './key-values.ts';
 import { planMoves } from './planned-moves.ts';
 import { planRestore } from './restore-publish.ts';
@@ -359,6 +359,10 @@ export class BundleImporter {
       exclusive: await exclusiveIn(this.#deps),
       isExclusive: body.exclusive,
       takesOver: body.takeOver,
+      ofFolder:
+        isDeploy === true && body.project === undefined
+          ? await pathsDeployedFrom(this.#deps, body.folder)
+          : undefined,
     };
     const gone = [...new Set(body.deleteTriggers)].filter(
       (name) => this.#deps.triggers.get(name) !== undefined,
@@ -371,9 +375,28 @@ export class BundleImporter {
     const conflict = this.#conflictOf(body);
     if (conflict !== undefined) return fail(conflict);
     if (!planned.ok) return planned;
-    const declared = { ...drafts, indexes: body.indexes ?? [] };
-    const refusal =
-      isDeploy === true ? checkIneffectiveSettings(declared, planned.value.answer) : undefined;
+    // A deploy also answers for the definitions that it leaves unchanged.
+    const withUnchanged = <One extends { readonly name: string }>(
+      bundled: readonly One[],
+      changed: readonly One[],
+    ): One[] => [
+      ...new Map(
+        [...(isDeploy === true ? bundled : []), ...changed].map((one) => [one.name, one]),
+      ).values(),
+    ];
+    const refusal = await refusalOfDeclarations(this.#deps.cluster.ports.turns, this.#deps, {
+      functions: withUnchanged(
+        functions,
+        planned.value.functions.map(({ draft }) => draft),
+      ),
+      dags: withUnchanged(
+        dags,
+        planned.value.dags.map(({ draft }) => draft),
+      ),
+      triggers: withUnchanged(triggers, planned.value.triggers),
+      indexes: body.indexes ?? [],
+      removed,
+    });
     if (refusal !== undefined) return fail(refusal);
     const taken = body.deploy === true && checkTakeOver(planned.value.answer, deployer);
     if (taken) return fail(taken);
@@ -387,7 +410,7 @@ export class BundleImporter {
     const needed = new Set([...secrets, ...secretsNamedBy(functions)]);
     const answer = {
       ...planned.value.answer,
-      ...formNotesOf(planned.value.functions),
+      formChanges: formChangesOf(planned.value.functions),
       keys: written + kept > 0 ? { written, replaced, kept } : undefined,
       warnings: unlessEmpty([
         ...functions.flatMap(({ name, warnings = [] }) =>
@@ -397,7 +420,7 @@ export class BundleImporter {
       ]),
       missingSecrets: unlessEmpty([...needed].filter((name) => !this.#deps.hasSecret(name))),
     };
-    const batch = { ...planned.value, keys: changes, answer, history: named && NO_HISTORY_CHANGE };
+    const batch = { ...planned.value, keys: changes, runsKeyTriggers: body.runKeyTriggers, answer, history: named && NO_HISTORY_CHANGE };
     return body.deploy === true ? this.#asDeploy(body, drafts, batch, deployer) : succeed(batch);
   }
 
@@ -436,7 +459,6 @@ export class BundleImporter {
           : unlessEmpty(pathsOf(namesBeyond(this.#deps, drafts, deployer))),
       spared: body.prune === true ? sparedBy(this.#deps, drafts, deployer) : undefined,
       takenOver: takenOverBy(batch.answer, deployer),
-      ofOtherFolder: await ofOtherFolderIn(this.#deps, batch.answer, deployer),
       waitingRuns: await countWaitingRuns(this.#deps, batch),
       lowered: unlessEmpty(loweredIn(cluster.space, { functions: body.functions ?? [], dags })),
       packages: packagesOf(drafts.functions),

@@ -27,8 +27,8 @@ export function bundledFunction(definition: FunctionDraft): ItemOf<'functions'> 
     memoryMb,
     ...sortedSettingsOf(definition),
     export: definition.export,
-    // The server that imports the bundle does not know that this function used to run with ports.
-    form: definition.runsAs === 'ports' ? 'ports' : definition.form,
+    // The server that imports the bundle has no saved version from which an ambiguous source keeps its form.
+    form: definition.form ?? definition.runsAs,
     packages: packages && sorted(Object.entries(packages)),
     hashes: definition.hashes && sorted(Object.entries(definition.hashes)),
     files: files && sorted(Object.entries(files)),

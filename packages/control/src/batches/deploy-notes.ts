@@ -44,21 +44,13 @@ export function withinLimits(space: SpaceId, dag: DagDraft): DagDraft {
   return space === MAIN_SPACE ? dag : { ...dag, nodes };
 }
 
-export function formNotesOf(
-  changes: Batch['functions'],
-): Pick<BundleImported, 'formChanges' | 'keptPorts'> {
-  const replaced = changes.flatMap(({ draft, before }) =>
-    before === undefined
-      ? []
-      : { name: draft.name, from: formOf(before), to: formOf(draft), draft },
+export const formChangesOf = (changes: Batch['functions']): BundleImported['formChanges'] =>
+  unlessEmpty(
+    changes.flatMap(({ draft, before = draft }) => {
+      const [from, to] = [formOf(before), formOf(draft)];
+      return from === to ? [] : { name: draft.name, from, to };
+    }),
   );
-  const changed = replaced.filter(({ from, to }) => from !== to);
-  const kept = replaced.filter(({ draft }) => draft.runsAs === 'ports');
-  return {
-    formChanges: unlessEmpty(changed.map(({ name, from, to }) => ({ name, from, to }))),
-    keptPorts: unlessEmpty(kept.map(({ name }) => name)),
-  };
-}
 
 export function packagesOf(functions: readonly FunctionDraft[]): BundleImported['packages'] {
   const entries = functions.flatMap(({ name, packages }) => (packages ? [[name, packages]] : []));

@@ -43,9 +43,10 @@ export interface Deployer {
   readonly exclusive: Exclusive;
   readonly isExclusive?: boolean | undefined;
   readonly takesOver?: boolean | undefined;
+  /** Without a project: the names that this folder has deployed last. */
+  readonly ofFolder?: ReadonlySet<string> | undefined;
 }
 
-const NO_PROJECTS = { projects: new Map(), exclusive: new Map() };
 const NAMES_LISTED_MAX = 10;
 
 /** The other project that owns the name, if any. An exclusive project also owns the names that it shares. */
@@ -58,14 +59,14 @@ function otherProjectOf(
   return sharer ?? (projects.get(path) === project ? undefined : projects.get(path));
 }
 
-const isOfAnother = (deployer: Deployer, path: string): boolean =>
-  otherProjectOf(deployer, path) !== undefined;
+/** Whether this project has deployed the name, and no other has a claim on it. */
+const isOwn = (deployer: Deployer, path: string): boolean =>
+  otherProjectOf(deployer, path) === undefined &&
+  (deployer.ofFolder?.has(path) ?? deployer.projects.has(path));
 
 /** Whether the name belongs to another project and can be taken only with `takeOver`. */
-function isWithheld(deployer: Deployer, path: string): boolean {
-  const other = deployer.takesOver === true ? undefined : otherProjectOf(deployer, path);
-  return other !== undefined && (deployer.isExclusive === true || deployer.exclusive.has(other));
-}
+const isWithheld = (deployer: Deployer, path: string): boolean =>
+  deployer.takesOver !== true && otherProjectOf(deployer, path) !== undefined;
 
 /**
  * The names that a deploy claims. A folder without a project, such as an export, claims no unchanged names.
@@ -87,7 +88,7 @@ const withProjects = (deployer: Deployer, names: readonly string[]) =>
     return project === undefined ? [] : { name, project };
   });
 
-/** Refuses a deploy that would replace another project's definition, if either project is exclusive. */
+/** Refuses a deploy that would replace another project's definition. */
 export function checkTakeOver(
   { updated }: BundleImported,
   deployer: Deployer,
@@ -101,13 +102,12 @@ export function checkTakeOver(
     .slice(0, NAMES_LISTED_MAX)
     .map(({ name, project }) => `${name} of the project ${project}`);
   const more = taken.length > listed.length ? ` and ${taken.length - listed.length} more` : '';
-  const which = deployer.isExclusive === true ? 'This' : 'That';
   return {
     type: 'names-taken',
     names: taken.map(({ name }) => name),
     detail:
-      `The deploy would replace ${listed.join(', ')}${more} with different content. ${which} ` +
-      'project is exclusive, so nothing has changed. Rename yours, or deploy with ' +
+      `The deploy would replace ${listed.join(', ')}${more} with different content, ` +
+      'so nothing has changed. Rename yours, or deploy with ' +
       '--take-over ("takeOver" in a bundle).',
   };
 }
@@ -132,31 +132,37 @@ function exclusiveAfter(
   return after;
 }
 
-/** The names that exist in the space but not in the drafts, except names that belong to other projects. */
-export function namesBeyond(
+function namesMissingIn(
   { catalog, triggers }: BatchDependencies,
   drafts: Drafts,
-  deployer: Deployer,
+  counts: (path: string) => boolean,
 ): Names {
-  const beyond = (list: keyof Names, present: Named): string[] =>
+  const missing = (list: keyof Names, present: Named): string[] =>
     [...new Set(namesOf(present)).difference(new Set(namesOf(drafts[list])))]
-      .filter((name) => !isOfAnother(deployer, `${list}/${name}`))
+      .filter((name) => counts(`${list}/${name}`))
       .toSorted();
   return {
-    functions: beyond('functions', catalog.functions.all()),
-    dags: beyond('dags', catalog.dags.all()),
-    triggers: beyond('triggers', triggers.all()),
+    functions: missing('functions', catalog.functions.all()),
+    dags: missing('dags', catalog.dags.all()),
+    triggers: missing('triggers', triggers.all()),
   };
 }
 
-/** The names that pruning spares because they belong to other projects. */
+/** The names that this project has deployed, and that are not among the drafts. */
+export const namesBeyond = (deps: BatchDependencies, drafts: Drafts, deployer: Deployer): Names =>
+  namesMissingIn(deps, drafts, (path) => isOwn(deployer, path));
+
+/** The names that pruning spares because this project has not deployed them. */
 export const sparedBy = (
   deps: BatchDependencies,
   drafts: Drafts,
   deployer: Deployer,
 ): BundleImported['spared'] =>
   unlessEmpty(
-    withProjects(deployer, pathsOf(namesBeyond(deps, drafts, { ...deployer, ...NO_PROJECTS }))),
+    pathsOf(namesMissingIn(deps, drafts, (path) => !isOwn(deployer, path))).map((name) => ({
+      name,
+      project: otherProjectOf(deployer, name),
+    })),
   );
 
 /** The names of a deploy that another project has deployed last. */
@@ -166,26 +172,23 @@ export const takenOverBy = (
 ): BundleImported['takenOver'] =>
   unlessEmpty(withProjects(deployer, pathsTakenBy(answer, deployer)));
 
-/** The names that a deploy replaces or deletes, if another folder of its project has deployed them last. */
-export async function ofOtherFolderIn(
+/** Among the remembered deploys without a project, the names whose last deploy came from this folder. */
+export async function pathsDeployedFrom(
   { cluster }: BatchDependencies,
-  { updated, deleted = [] }: BundleImported,
-  { project, folder }: Deployer,
-): Promise<BundleImported['ofOtherFolder']> {
-  if (folder === undefined) return undefined;
-  const own = (await deploysIn(cluster)).filter(({ deploy }) => deploy.project === project);
+  folder: string | undefined,
+): Promise<ReadonlySet<string>> {
   const folders = new Map(
-    own.flatMap(({ deploy }) =>
-      pathsOf({
-        functions: namesOf(deploy.functions),
-        dags: namesOf(deploy.dags),
-        triggers: namesOf(deploy.triggers),
-      }).map((path) => [path, deploy.folder] as const),
-    ),
+    (await deploysIn(cluster))
+      .filter(({ deploy }) => deploy.project === undefined)
+      .flatMap(({ deploy }) =>
+        pathsOf({
+          functions: namesOf(deploy.functions),
+          dags: namesOf(deploy.dags),
+          triggers: namesOf(deploy.triggers),
+        }).map((path) => [path, deploy.folder] as const),
+      ),
   );
-  return unlessEmpty(
-    [...updated, ...deleted].filter((path) => (folders.get(path) ?? folder) !== folder),
-  );
+  return new Set(folders.keys().filter((path) => folders.get(path) === folder));
 }
 
 /**
@@ -269,7 +272,7 @@ function ownPartOf(whole: Deploy, deployer: Deployer) {
   const kept: string[] = [];
   const own = <T extends { readonly name: string }>(list: keyof Names, noted: readonly T[]): T[] =>
     noted.filter(({ name }) => {
-      const isKept = isOfAnother(deployer, `${list}/${name}`);
+      const isKept = otherProjectOf(deployer, `${list}/${name}`) !== undefined;
       if (isKept) kept.push(`${list}/${name}`);
       return !isKept;
     });
@@ -330,7 +333,9 @@ export async function planRollback(
   // If neither the deploy nor the request names a project, ownership is unknown and is ignored.
   const { deploy, kept } = ownPartOf(last.deploy, {
     project,
-    ...(project === undefined ? NO_PROJECTS : { projects, exclusive }),
+    ...(project === undefined
+      ? { projects: new Map(), exclusive: new Map() }
+      : { projects, exclusive }),
   });
   const returned = [...(last.deploy.projectsBefore ?? [])].filter(([path]) => !kept.includes(path));
   const functions = await versionsOf(catalog.functions, deploy.functions);

@@ -21,7 +21,6 @@ import {
 } from '@stormglass/core';
 import { emptyDag, NOUNS } from '../catalog/catalog.ts';
 import { findDagWarnings } from '../catalog/dag-warnings.ts';
-import { warningsOfFunction } from '../catalog/setting-warnings.ts';
 import { type DagDraft, type FunctionDraft, withCallees, withHandler } from '../catalog/drafts.ts';
 import { handlerInUse, kindOf, checkOnFailure } from '../catalog/handlers.ts';
 import { checkRunLimits } from '../catalog/limit-paths.ts';
@@ -404,33 +403,6 @@ export class ImportPlan {
     });
   }
 
-  /**
-   * Only definitions outside the bundle count as callers here, because those in the bundle get their own
-   * warnings about their nodes and callees.
-   */
-  #functionWarnings() {
-    const { catalog } = this.#deps;
-    const { removed } = this.#drafts;
-    const saved = [...this.#functions.drafts().values(), ...this.#functions.equal];
-    const dags = [...this.#dags.drafts().values(), ...this.#dags.equal];
-    const without = <One extends { name: string }>(
-      all: readonly One[],
-      own: readonly { name: string }[],
-      gone: readonly string[] = [],
-    ): One[] => {
-      const names = new Set([...own.map(({ name }) => name), ...gone]);
-      return all.filter(({ name }) => !names.has(name));
-    };
-    const context = {
-      dags: without(catalog.dags.all(), dags, removed?.dags),
-      functions: without(catalog.functions.all(), saved, removed?.functions),
-      calleeNamed: (name: string) => this.#functionAfter(name) ?? this.#dagAfter(name),
-    };
-    return saved.flatMap((fn) =>
-      warningsOfFunction(fn, context).map((warning) => ({ function: fn.name, ...warning })),
-    );
-  }
-
   /** The space as the bundle leaves it. */
   #spaceContext(): SpaceContext {
     const { catalog } = this.#deps;
@@ -530,13 +502,12 @@ export class ImportPlan {
       copies: copies.length > 0 ? Object.fromEntries(copies) : undefined,
       deleted: unlessEmpty(pathsOf(removed)),
       breaks: unlessEmpty(broken),
-      warnings: unlessEmpty([
-        ...this.#lostCalls().map(({ caller, kind, name, call }) => ({
+      warnings: unlessEmpty(
+        this.#lostCalls().map(({ caller, kind, name, call }) => ({
           function: caller,
           detail: `It calls the ${NOUNS[kind]} ${name} with ${call}, which is being deleted.`,
         })),
-        ...this.#functionWarnings(),
-      ]),
+      ),
     };
   }
 }

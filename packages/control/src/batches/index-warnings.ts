@@ -1,14 +1,7 @@
 /**
- * Warns about an index declaration that can never order its keys, or does not order the existing keys.
+ * Warns about an index declaration that does not order the existing keys.
  */
-import {
-  type DeclarationWarning,
-  fieldOf,
-  hasBrackets,
-  ineffectiveOfIndex,
-  type KeyIndex,
-  findPathError,
-} from '@stormglass/core';
+import { type DeclarationWarning, fieldOf, hasBrackets, type KeyIndex } from '@stormglass/core';
 import type { ControlCluster } from '../ports/cluster.ts';
 
 /** The number of keys that are read at each end of the prefix. */
@@ -32,23 +25,20 @@ export async function warningsOfIndex(
   index: KeyIndex,
   stored: KeyIndex | undefined,
 ): Promise<DeclarationWarning[]> {
-  const never = ineffectiveOfIndex(index);
   if (stored !== undefined) {
     const detail =
       'This index was built to treat the brackets in its fields as ' +
       'part of a name. To have them read as a path, delete the index and declare it again.';
-    return hasBrackets(stored) && stored.readsBrackets !== true ? [...never, { detail }] : never;
+    return hasBrackets(stored) && stored.readsBrackets !== true ? [{ detail }] : [];
   }
   const values = await sampleUnder(cluster, index.prefix);
   const keys =
     values.length < 2 * SAMPLE_SIZE ? 'No key' : `None of the first and last ${SAMPLE_SIZE} keys`;
-  const missing = (values.length === 0 ? [] : index.fields)
-    .filter((field) => findPathError(field) === undefined)
+  return (values.length === 0 ? [] : index.fields)
     .filter((field) => values.every((value) => fieldOf(value, field) === null))
     .map((field) => ({
       detail:
         `${keys} under ${JSON.stringify(index.prefix)} has a value at ${field}. Without that ` +
         'value, rows come in the order of their keys.',
     }));
-  return [...never, ...missing];
 }

@@ -1,7 +1,6 @@
 /**
- * Refuses to deploy a definition with a declaration that can have no effect.
+ * Refuses to save a definition with a declaration that can have no effect.
  */
-import type { BundleImported } from '@stormglass/contract';
 import {
   type DeclarationWarning,
   type Failure,
@@ -10,10 +9,20 @@ import {
   ineffectiveOfIndex,
   isIneffective,
   type NamedIndex,
+  signaturesOf,
 } from '@stormglass/core';
+import type { Catalog } from '../catalog/catalog.ts';
+import type { DagDraft, FunctionDraft } from '../catalog/drafts.ts';
+import { warningsOfErrorTypes } from '../catalog/error-types.ts';
+import { starts } from '../catalog/invoked-names.ts';
+import { unusedSettingsOf } from '../catalog/setting-warnings.ts';
+import { mapInSlices } from '../service/map-in-slices.ts';
+import type { ControlPorts } from '../ports/ports.ts';
+import { reviewOfTrigger, type SpaceContext } from '../triggers/trigger-warnings.ts';
+import type { Triggers } from '../triggers/triggers.ts';
 import type { Drafts } from './import-plan.ts';
 
-/** A definition of a bundle, and the warnings of saving it. */
+/** A definition that is being saved, and its warnings. */
 interface Reviewed {
   readonly kind: 'function' | 'dag' | 'trigger' | 'index';
   readonly name: string;
@@ -22,38 +31,111 @@ interface Reviewed {
 
 const LISTED_MAX = 20;
 
-type Declared = Pick<Drafts, 'functions' | 'dags' | 'triggers'> & {
-  readonly indexes: readonly NamedIndex[];
+/** The valid definitions that are being saved, and the names that are deleted with them. */
+type Declared = Partial<Pick<Drafts, 'functions' | 'dags' | 'triggers' | 'removed'>> & {
+  readonly indexes?: readonly NamedIndex[];
 };
 
-const reviewsOf = (
-  { functions, dags, triggers, indexes }: Declared,
-  { triggerWarnings = [] }: BundleImported,
-): Reviewed[] => [
-  ...functions.map((fn): Reviewed => ({
-    ...fn,
-    kind: 'function',
-    warnings: ineffectiveOfFunction(fn),
-  })),
-  ...dags.map((dag): Reviewed => ({ ...dag, kind: 'dag', warnings: ineffectiveOfDag(dag) })),
-  ...triggers.map((definition): Reviewed => ({
-    ...definition,
-    kind: 'trigger',
-    warnings: triggerWarnings.filter(({ trigger }) => trigger === definition.name),
-  })),
-  ...indexes.map((index): Reviewed => ({
-    ...index,
-    kind: 'index',
-    warnings: ineffectiveOfIndex(index),
-  })),
-];
+interface Space {
+  readonly catalog: Pick<Catalog, 'functions' | 'dags'>;
+  readonly triggers: Pick<Triggers, 'all' | 'bodyOf'>;
+}
 
-/** @param planned the result of planning the bundle, which has checked its triggers against their targets */
-export function checkIneffectiveSettings(
+function after<One extends { readonly name: string }>(
+  present: readonly One[],
+  saved: readonly One[] = [],
+  removed: readonly string[] = [],
+): Map<string, One> {
+  const all = new Map([...present, ...saved].map((one) => [one.name, one]));
+  for (const name of removed) all.delete(name);
+  return all;
+}
+
+async function reviewsOf(
+  turns: ControlPorts['turns'],
+  { catalog, triggers }: Space,
   declared: Declared,
-  planned: BundleImported,
-): Failure | undefined {
-  const found = reviewsOf(declared, planned).flatMap((review) =>
+): Promise<Reviewed[]> {
+  const { removed } = declared;
+  const functions = after<FunctionDraft>(
+    catalog.functions.all(),
+    declared.functions,
+    removed?.functions,
+  );
+  const dags = after<DagDraft>(catalog.dags.all(), declared.dags, removed?.dags);
+  const all = [...functions.values(), ...dags.values()];
+  const space: SpaceContext = {
+    function: (name) => {
+      const draft = functions.get(name) ?? catalog.functions.find(name);
+      return draft && { version: 0, ...draft };
+    },
+    dag: (name) => {
+      const draft = dags.get(name) ?? catalog.dags.find(name);
+      return draft && { version: 0, ...draft };
+    },
+    all: () => all,
+  };
+  const hasOwnRuns = (callee: DagDraft | FunctionDraft): boolean => {
+    const kind = 'nodes' in callee ? 'dag' : 'function';
+    const stored = triggers.all().map((one) => ({ ...triggers.bodyOf(one), name: one.name }));
+    const starters = [
+      ...after<NonNullable<Declared['triggers']>[number]>(
+        stored,
+        declared.triggers,
+        removed?.triggers,
+      ).values(),
+      ...all.map(({ onFailure }) => onFailure),
+    ];
+    return (
+      starters.some((starter) => starter?.[kind] === callee.name) ||
+      functions.values().some((caller) => starts(caller, callee.name))
+    );
+  };
+  const saved = [...(declared.functions ?? []), ...(declared.dags ?? [])];
+  const isSaved = new Set(saved);
+  const withSettings = all.filter(({ limits, onFailure }) => (limits ?? onFailure) !== undefined);
+  const unused = await mapInSlices(turns, withSettings, (callee) => {
+    const found = (isSaved.has(callee) ? all : saved).flatMap((user): Reviewed | [] => {
+      const warnings = unusedSettingsOf(user, callee);
+      const owner = isSaved.has(user) ? user : callee;
+      return warnings.length === 0
+        ? []
+        : { kind: 'nodes' in owner ? 'dag' : 'function', name: owner.name, warnings };
+    });
+    return found.length > 0 && hasOwnRuns(callee) ? [] : found;
+  });
+  const signatureOf = signaturesOf(space.function, space.dag);
+  return [
+    ...(await mapInSlices(turns, saved, (one): Reviewed => ({
+      kind: 'nodes' in one ? 'dag' : 'function',
+      name: one.name,
+      warnings: [
+        ...('nodes' in one
+          ? ineffectiveOfDag(one, signatureOf, space.dag)
+          : ineffectiveOfFunction(one)),
+        ...warningsOfErrorTypes(one),
+      ],
+    }))),
+    ...unused.flat(),
+    ...(await mapInSlices(turns, declared.triggers ?? [], (body): Reviewed => ({
+      kind: 'trigger',
+      name: body.name,
+      warnings: reviewOfTrigger(body, space).warnings,
+    }))),
+    ...(declared.indexes ?? []).map((index): Reviewed => ({
+      kind: 'index',
+      name: index.name,
+      warnings: ineffectiveOfIndex(index),
+    })),
+  ];
+}
+
+export async function refusalOfDeclarations(
+  turns: ControlPorts['turns'],
+  space: Space,
+  declared: Declared,
+): Promise<Failure | undefined> {
+  const found = (await reviewsOf(turns, space, declared)).flatMap((review) =>
     review.warnings
       .filter((warning) => isIneffective(warning))
       .map((warning) => ({
@@ -72,7 +154,7 @@ export function checkIneffectiveSettings(
   const subject = found.length === 1 ? 'A declaration' : `${found.length} declarations`;
   return {
     type: 'ineffective-declaration',
-    detail: [`${subject} can never take effect, so nothing has changed.`, ...lines, ...more].join(
+    detail: [`${subject} cannot work as written, so nothing has changed.`, ...lines, ...more].join(
       '\n',
     ),
     names: [...new Set(found.map(({ path }) => path))],

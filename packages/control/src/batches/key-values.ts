@@ -72,19 +72,30 @@ export const IF_ABSENT = { ifNoneMatch: '*' } as const;
  * Sets the key to this value. A register replaces a register in one write. Otherwise the key is deleted
  * first.
  * @param held the value to replace; if it is `undefined`, the key must be absent
+ * @param isLoad whether the write starts no key trigger
  */
 export async function writeValue(
   gateway: SpaceGateway,
   entry: KeyValue,
   held: KeyValue | undefined,
+  isLoad = true,
 ): ReturnType<SpaceGateway['write']> {
   const { key, value, expiresAtMs } = entry;
   const deletes = held !== undefined && (isLattice(held) || isLattice(entry));
-  const deleted: Result<unknown> | undefined = deletes ? await gateway.delete(key) : undefined;
+  const deleted: Result<unknown> | undefined = deletes
+    ? await gateway.write({ key, value: null, isLoad })
+    : undefined;
   if (deleted?.ok === false) return deleted;
   const precondition: Precondition | undefined =
     held === undefined || deletes ? IF_ABSENT : undefined;
-  return gateway.write({ key, value, operand: operandOf(entry), expiresAtMs, precondition });
+  return gateway.write({
+    key,
+    value,
+    operand: operandOf(entry),
+    expiresAtMs,
+    precondition,
+    isLoad,
+  });
 }
 
 const KEYS_AT_ONCE = 200;

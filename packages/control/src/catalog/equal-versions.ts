@@ -67,8 +67,15 @@ function contentOfFunction(draft: FunctionDraft): readonly unknown[] {
     inOneOrder(draft.hashes),
     inOneOrder(env),
   ];
-  const entry = [draft.export, draft.form, projectTextOf(draft), hasOlderAdapter(draft)];
-  return [source, language, timeoutMs, memoryMb, ...entry, ...tables, settingsTextOf(draft)];
+  const entry = [
+    draft.export,
+    draft.form ?? draft.runsAs,
+    projectTextOf(draft),
+    hasOlderAdapter(draft),
+  ];
+  // A stored version may lack the types that its source has.
+  const types = draft.parameters.map(({ type }) => type);
+  return [source, language, timeoutMs, memoryMb, types, ...entry, ...tables, settingsTextOf(draft)];
 }
 
 /** Whether saving one in place of the other would change nothing. Names and versions do not count. */

@@ -44,9 +44,6 @@ function findingsOf(what: string, text: string | undefined): string[] {
     });
 }
 
-/**
- * These are only warnings and never fail a deploy, because the rest of such a condition may still be true.
- */
 export const warningsOfErrorTypes = ({
   onFailure,
   nodes = [],

@@ -1,39 +1,38 @@
 /**
- * Warns when `limits`, an `onFailure` or a failure trigger will not apply. These settings apply to runs, and
+ * Finds `limits`, an `onFailure` or a failure trigger that will not apply. These settings apply to runs, and
  * neither a node nor a callee of `cloud.invoke` is a separate run.
  */
-import { calleeOf, type DagNode } from '@stormglass/core';
+import { calleeKindOf, calleeOf, type DeclarationWarning, ineffective } from '@stormglass/core';
 import type { DagDraft, FunctionDraft } from './drafts.ts';
-import { warningsOfErrorTypes } from './error-types.ts';
-import { invokes, type Lookup, namesInvokedBy } from './invoked-names.ts';
+import { invokes, type Lookup } from './invoked-names.ts';
 
-type Settings = Pick<DagDraft, 'limits' | 'onFailure'>;
+type Draft = DagDraft | FunctionDraft;
 
-const hasOtherHandler = ({ onFailure: own }: Settings, { onFailure: outer }: Settings): boolean =>
+const hasOtherHandler = ({ onFailure: own }: Draft, { onFailure: outer }: Draft): boolean =>
   own !== undefined && (own.function !== outer?.function || own.dag !== outer?.dag);
 
-export function warningsOfNode(outer: Settings, node: DagNode, inner: Settings = {}): string[] {
-  const callee = `${node.dag === undefined ? 'the function' : 'the DAG'} ${calleeOf(node)}`;
+/** The settings of `callee` that do not apply where `user` has it as a node or invokes it. */
+export function unusedSettingsOf(user: Draft, callee: Draft): DeclarationWarning[] {
+  const { name, limits = [] } = callee;
+  const kind = 'nodes' in callee ? 'dag' : 'function';
+  const subject = `the ${kind === 'dag' ? 'DAG' : kind} ${name}`;
+  const node =
+    'nodes' in user
+      ? user.nodes.find((one) => !one.wait && calleeKindOf(one) === kind && calleeOf(one) === name)
+      : undefined;
+  const place = `the node ${node?.id} of the DAG ${user.name}`;
+  // The failure of a callee reaches its caller anyway.
+  const isInvoked = !('nodes' in user) && user !== callee && invokes(user, name);
   return [
-    (inner.limits?.length ?? 0) > 0 &&
-      `The limits of ${callee} do not apply to the node ${node.id}. Give this DAG limits, or ` +
-        'start that work with cloud.start.',
-    hasOtherHandler(inner, outer) &&
-      `The onFailure handler of ${callee} does not start when the node ${node.id} fails. Add an error edge, or give this DAG a handler.`,
-  ].filter((detail) => detail !== false);
+    node && limits.length > 0 && `The limits of ${subject} do not apply to ${place}.`,
+    node &&
+      hasOtherHandler(callee, user) &&
+      `The onFailure handler of ${subject} does not start when ${place} fails.`,
+    isInvoked &&
+      limits.length > 0 &&
+      `The limits of ${subject} do not apply when ${user.name} calls it with cloud.invoke.`,
+  ].flatMap((finding) => (finding ? ineffective('unused-setting', finding) : []));
 }
-
-/** Warns only about limits, because the callee's failure reaches its caller anyway. */
-export const warningsOfCall = (
-  caller: string,
-  callee: DagDraft | FunctionDraft | undefined,
-): string[] =>
-  callee?.limits === undefined || callee.limits.length === 0
-    ? []
-    : [
-        `The limits of ${callee.name} do not apply when ${caller} calls it with ` +
-          'cloud.invoke. Start that work with cloud.start.',
-      ];
 
 const USERS_NAMED_MAX = 10;
 
@@ -67,31 +66,4 @@ export function warningsOfWatching(
     `The trigger watches only ${name}'s own runs, not the runs of ${named}, in which ${name} ` +
     'is a node or a callee. Watch those too, or all runs with "failure": {}.';
   return [{ detail }];
-}
-
-interface WarningContext {
-  /** The definitions that may use the function, apart from those that get warnings of their own. */
-  readonly dags: readonly DagDraft[];
-  readonly functions: readonly FunctionDraft[];
-  readonly calleeNamed: (name: string) => DagDraft | FunctionDraft | undefined;
-}
-
-export function warningsOfFunction(
-  saved: FunctionDraft,
-  { dags, functions, calleeNamed }: WarningContext,
-): { readonly detail: string }[] {
-  const { name, limits, onFailure } = saved;
-  const ofNodes = ((limits ?? onFailure) === undefined ? [] : dags).flatMap((dag) =>
-    dag.nodes
-      .flatMap((node) => (node.function === name ? warningsOfNode(dag, node, saved) : []))
-      .map((detail) => `In the DAG ${dag.name}: ${detail}`),
-  );
-  const ofCallers = (limits === undefined ? [] : functions)
-    .filter((one) => one.name !== name && invokes(one, name))
-    .flatMap((caller) => warningsOfCall(caller.name, saved));
-  const ofCallees = namesInvokedBy(saved).flatMap((callee) =>
-    warningsOfCall(name, callee === name ? saved : calleeNamed(callee)),
-  );
-  const details = [ofNodes, ofCallers, ofCallees].flat().map((detail) => ({ detail }));
-  return [...warningsOfErrorTypes(saved), ...details];
 }

@@ -5,7 +5,6 @@
 import {
   assert,
   canonicalJson,
-  checkDeclaredAnswer,
   type Dag,
   type DagEdge,
   DEFAULT_LEVEL,
@@ -17,6 +16,7 @@ import {
   levelTraits,
   nodePathOf,
   outerPathsOf,
+  readResume,
   sinksOf,
   takenEdges,
   topNodeOf,
@@ -122,10 +122,11 @@ function keptAfter({
         `It has a value for the wait "${sent}", which no longer exists. Name its new path in ` +
         '"renamed", or null.'
       );
-    const { answer } = waitAnswersOf(target.definitions.dags, sentPathOf(path)).wait ?? {};
-    if (checkDeclaredAnswer(answer, resume.value) ?? (answer !== undefined && sent !== earlier))
-      return `It has a value for the wait "${sent}", which the new "answer" does not accept.`;
-    kept.set(path, resume);
+    const { answers } = waitAnswersOf(target.definitions.dags, sentPathOf(path));
+    const read = readResume(answers, resume.value);
+    if (!read.ok || (answers.declared !== undefined && sent !== earlier))
+      return `It has a value for the wait "${sent}", which the new "answer" or its conditions do not accept.`;
+    kept.set(path, { ...resume, value: read.value });
   }
   return kept;
 }

@@ -3,14 +3,19 @@
  */
 import type { RecordOf, RequestEffect } from '@stormglass/contract';
 import { countDeliveries } from '@stormglass/core';
-import { hostOfUrl, isSafeRequest } from '@stormglass/runtime';
-import { hasRunEnded } from '../protocol/run-record.ts';
-import { keyJudgeOf, type KeyUse } from './idempotency-keys.ts';
+import { hostOfUrl, isSafeRequest, keyKindOf } from '@stormglass/runtime';
+import { hasRunEnded, keySourceOf } from '../protocol/run-record.ts';
 import { attemptOf, committedSegmentsOf, newestAttemptsOf, type TracedRun } from './traced-run.ts';
 
 type Fetch = RecordOf<'fetch.finished'>;
 
-interface Sent extends KeyUse {
+interface Sent {
+  /** Empty for a request without a key, and absent if its event does not say. */
+  readonly key: string | undefined;
+  readonly invocation: string;
+  /** Names one try of the call, in one attempt of one run. */
+  readonly call: string;
+  readonly isByDryRun?: boolean | undefined;
   readonly event: Fetch;
   readonly isCommitted: boolean;
 }
@@ -113,6 +118,25 @@ function outcomesOf(sent: readonly Sent[]): RequestEffect['outcomes'] {
   );
 }
 
+/** Whether a retry would send these requests with the same idempotency keys. */
+function kindOfKeys(sent: readonly Sent[], firstRun: string): RequestEffect['idempotencyKey'] {
+  if (sent.some(({ key }) => key === undefined)) return 'unknown';
+  const byKey = Map.groupBy(sent, ({ key }) => key);
+  if (byKey.has('')) return keyKindOf(sent, firstRun);
+  // One call may send several requests to one URL, each with a key of its own.
+  const isStaying = Map.groupBy(sent, ({ call }) => call)
+    .values()
+    .some((ofCall) => new Set(ofCall.map(({ key }) => key)).size === byKey.size);
+  if (!isStaying) return 'changed';
+  // A dry run is given its inputs, so its key proves nothing about a retry, which computes them again.
+  const isConstant = (uses: readonly Sent[]): boolean =>
+    keyKindOf(
+      uses.filter(({ isByDryRun }) => isByDryRun !== true),
+      firstRun,
+    ) === 'constant';
+  return byKey.values().every(isConstant) ? 'constant' : 'unproven';
+}
+
 /** The calls that were interrupted, and whose next attempt was not notified of any earlier request. */
 function uncountedCallsOf(traced: TracedRun): (string | undefined)[] {
   const replayed = new Set(
@@ -139,7 +163,7 @@ export function requestsOf(
     .map((one) => ({ ...one, isByDryRun: true }));
   const groups = Map.groupBy([...runs.flatMap(sentBy), ...byDryRuns], ({ event }) => nameOf(event));
   if (groups.size === 0) return [];
-  const judge = keyJudgeOf(runs);
+  const firstRun = runs[0] === undefined ? '' : keySourceOf(runs[0].run);
   const uncounted = new Set(runs.flatMap(uncountedCallsOf));
   return [...groups.values()].flatMap((sent) => {
     const last = sent.at(-1);
@@ -155,7 +179,7 @@ export function requestsOf(
       deliveries: countDeliveries(sent.map(({ event }) => event.delivery ?? 'unknown')),
       ...(isHarmless(hostOfUrl(url)) && { isHarmless: true }),
       invocations: [...new Set(sent.map(({ invocation }) => invocation))],
-      idempotencyKey: isSafe ? undefined : judge(sent),
+      idempotencyKey: isSafe ? undefined : kindOfKeys(sent, firstRun),
       mayRepeat: !(own.at(-1)?.isCommitted ?? runs.at(-1)?.run.status === 'succeeded'),
     };
   });

@@ -280,7 +280,6 @@ export function parseRuns(text: string): readonly RunRecord[] {
 
 /** A list truncates arguments and results with more characters than this. */
 export const LISTED_LENGTH_MAX = 2_000;
-const LISTED_SESSION_LENGTH_MAX = 64 * 1024;
 
 /**
  * How much of long arguments a list searches for their first fields, which may come after a request's
@@ -292,7 +291,7 @@ export const SEARCHED_ARGUMENTS_LENGTH_MAX = 8_000;
 export const listed = (run: RunRecord): RunRecord => ({
   ...run,
   ...(run.draft && { draft: { sent: '', details: '' } }),
-  session: run.session.length > LISTED_SESSION_LENGTH_MAX ? '' : run.session,
+  session: '',
   arguments: beginningOf([run.arguments], SEARCHED_ARGUMENTS_LENGTH_MAX),
   output:
     run.outputField === 'error' ? run.output : [beginningOf(run.output, LISTED_LENGTH_MAX + 1)],

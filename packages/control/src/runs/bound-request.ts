@@ -15,6 +15,7 @@ import {
   type InvocationAnswer,
   type InvocationRequest,
   isNoteId,
+  type MessageOf,
   type RequestIdentity,
   runOptionsOf,
 } from '@stormglass/runtime';
@@ -90,7 +91,7 @@ export const CHANGED_MEANWHILE: Failure = {
 };
 
 /** An answer on its way to a caller, with the keys of `cloud.watch`. */
-export type CallAnswer = InvocationAnswer & { readonly watched?: readonly string[] | undefined };
+export type CallAnswer = InvocationAnswer & Pick<MessageOf<'invoked'>, 'watched' | 'grounds'>;
 
 export const nameOf = (target: InvocationTarget): InvocationRequest['target'] =>
   target.kind === 'dag' ? { dag: target.dag.name } : { function: target.name };

@@ -161,7 +161,13 @@ export class SynchronousCalls {
       }
       if (identity !== undefined && release !== undefined) {
         const { records, hasStreamed } = release();
-        const { type: _type, request: _request, watched: _watched, ...unsaved } = invoked;
+        const {
+          type: _type,
+          request: _request,
+          watched: _watched,
+          grounds: _grounds,
+          ...unsaved
+        } = invoked;
         const { isUnrecorded = false, requestLog: _requestLog, ...reply } = unsaved;
         const isKeyFree = isUnrecorded && request.usesUpKey?.(reply) === false;
         if (isUnrecorded && !isKeyFree && !isPlatformFault(reply.failure))

@@ -93,6 +93,8 @@ interface ServiceDependencies extends AcceptedRunsDependencies {
   readonly machine?: MachineId | undefined;
   /** The refusal of a call above the rate of an SLA that is missed. Only `main` has SLAs. */
   readonly refusalBySla?: RefusalOf | undefined;
+  /** Why the space may run no code at all. */
+  readonly refusalOfCode?: (() => Failure | undefined) | undefined;
   /**
    * Refuses a call while the event loop lags or its queue is full. Only `main` has enough calls to need this.
    */
@@ -564,7 +566,9 @@ export class InvocationService {
     { isAccepted, mayWait }: Readonly<Record<'isAccepted' | 'mayWait', boolean>>,
     { savedWith }: SubmitOptions,
   ): Failure | undefined {
-    const { cluster, catalog, refusalBySla } = this.#deps;
+    const { cluster, catalog, refusalBySla, refusalOfCode } = this.#deps;
+    const ofCode = refusalOfCode?.();
+    if (ofCode !== undefined) return ofCode;
     const { accepted } = this;
     // A schedule, whose mark is saved with the request, has no caller who could try again.
     const bySla = savedWith === undefined && draft === undefined && refusalBySla?.(nameOf(target));

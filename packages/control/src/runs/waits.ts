@@ -9,7 +9,7 @@ import {
   type Failure,
   type InvocationId,
   isWaitPath,
-  checkDeclaredAnswer,
+  readResume,
   type Result,
   succeed,
   waitAnswersOf,
@@ -178,19 +178,16 @@ export class Waits {
       // The answer was meant for a question that has since ended.
       if (early === 'refuse' && ends?.some(({ atMs }) => atMs > sentAtMs) === true)
         return fail(withRule(alreadyResumed(node, 'its round has ended'), early));
-      const schemaError = checkDeclaredAnswer(
-        waitAnswersOf(definitions.dags, node).wait?.answer,
-        value,
-      );
+      const read = readResume(waitAnswersOf(definitions.dags, node).answers, value);
       // Report a schema error only if the wait is open. A late answer is refused as late, whatever it
       // contains.
-      if (schemaError !== undefined && this.#isOpen(run, run.saved, node))
+      if (!read.ok && this.#isOpen(run, run.saved, node))
         return fail({
-          ...schemaError,
+          ...read.failure,
           node,
-          detail: `${schemaError.detail} The wait is still open.`,
+          detail: `${read.failure.detail} The wait is still open.`,
         });
-      const resume = { value: sealedValue(value, masking), ...source };
+      const resume = { value: sealedValue(read.ok ? read.value : value, masking), ...source };
       const { refusal } = await take({
         type: 'resumed',
         node,

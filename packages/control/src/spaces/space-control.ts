@@ -75,6 +75,7 @@ export interface SpaceControlDependencies extends Pick<
   /** How many invocations the queue assumes that a scheduler has room for. */
   readonly capacity?: number | undefined;
   readonly refusalBySla?: RefusalOf | undefined;
+  readonly refusalOfCode?: (() => ReturnType<RefusalOf>) | undefined;
   readonly checkBeforeReading?: InvocationService['checkBeforeReading'] | undefined;
   /** By default, runs that multiply are not slowed. */
   readonly loops?: LoopSettings;
@@ -184,6 +185,7 @@ function makeRunServices(
     },
     onSegmentEnded: (segment) => responses.forget(segment),
     refusalBySla: deps.refusalBySla,
+    refusalOfCode: deps.refusalOfCode,
     checkBeforeReading: deps.checkBeforeReading,
     onRefused: deps.onRefused,
     onRefusedByHold: deps.onRefusedByHold,

@@ -36,6 +36,7 @@ export const invitationRecord = z.object({
   /** Ended on purpose: neither a later `until` nor a clock that is set back opens it again. */
   isEnded: z.boolean(),
   peopleMax: z.number(),
+  allowsUnjailedCode: z.literal(true).optional(),
 });
 export type Invitation = z.infer<typeof invitationRecord>;
 

@@ -25,6 +25,7 @@ import type { Argument, ArgumentMap } from '@stormglass/runtime';
 import { type Catalog, notFound } from '../catalog/catalog.ts';
 import type { Lookup } from '../catalog/invoked-names.ts';
 import { levelOfRun } from '../catalog/level-of-run.ts';
+import { typedValueOf } from './typed-ports.ts';
 
 export interface Port {
   readonly node: NodeId;
@@ -119,13 +120,21 @@ export function fillPorts(
   options: {
     readonly consistency?: ConsistencyLevel | undefined;
     readonly trigger?: string | undefined;
+    /** The values are those of an endpoint's request, and get the types of their ports. */
+    readonly isOfRequest?: boolean;
   } = {},
 ): Result<BoundRequest> {
   const args: ArgumentMap = new Map();
   if (target.kind === 'function') args.set(target.name, new Map());
   for (const port of ports) {
     const { node, name, required, fixed, isClosed = false } = port;
-    const value = fixed === undefined && !isClosed ? valueOf(port) : undefined;
+    const sent = fixed === undefined && !isClosed ? valueOf(port) : undefined;
+    const typed =
+      options.isOfRequest === true && typeof sent === 'string'
+        ? typedValueOf(port, sent)
+        : undefined;
+    if (typed?.ok === false) return typed;
+    const value = typed === undefined ? sent : typed.value;
     const argument = typeof value === 'string' ? { value } : (value ?? fixed);
     if (argument !== undefined)
       args.set(node, (args.get(node) ?? new Map<string, Argument>()).set(name, argument));

@@ -4,7 +4,6 @@
 import type { TriggerDetail } from '@stormglass/contract';
 import {
   type DeclarationWarning,
-  functionForms,
   ineffective,
   isBlockPort,
   warningsOfPath,
@@ -28,30 +27,18 @@ export interface SpaceContext extends Lookup {
 
 const PORTS_NAMED_MAX = 20;
 
-/** Parameter names that most likely come from another platform's handler signature. */
-const OF_PLATFORMS: ReadonlySet<string> = new Set(['context', 'req', 'callback', 'params']);
-
-/** Says which forms exist, if the target needs a port that no caller is likely to fill. */
-function formWarningOf({ ports }: OpenPorts): string | undefined {
-  const port = ports.find(
-    ({ name, required, fixed }) => required && !fixed && OF_PLATFORMS.has(name),
-  );
-  return (
-    port &&
-    `${port.node} needs a value for its port ${port.name}, and does not run without one. If it was written for ` +
-      `another platform, name its "form". The forms are ${functionForms.join(', ')}.`
-  );
-}
-
 const ASKS_FOR_KEY = /\bauthLevel\s*:\s*['"`](function|admin)\b/u;
 
 /** For a public endpoint: warns if Azure would have required a key. */
-function authLevelWarningOf({ ports }: OpenPorts): string | undefined {
+function authLevelWarningOf({ ports }: OpenPorts): DeclarationWarning | undefined {
   for (const { node, eventOf: own } of ports) {
     const texts = own?.runsAs === 'azure' ? [own.source, ...Object.values(own.files ?? {})] : [];
     const level = texts.map((text) => ASKS_FOR_KEY.exec(text)?.[1]).find(Boolean);
     if (level !== undefined)
-      return `${node} has the authLevel ${level}, which has no effect here: with "auth": "none" anybody may call it. Set "auth": "api-key".`;
+      return ineffective(
+        'ignored-auth-level',
+        `${node} has the authLevel ${level}, which has no effect here: with "auth": "none" anybody may call it.`,
+      );
   }
   return undefined;
 }
@@ -87,7 +74,7 @@ function portWarningOf(
   const finding =
     `No ${cause} fills the ${empty.length > 1 ? 'ports' : 'port'} ${names.join(', ')}${fails ? ', so each run fails' : ''}. ` +
     `A port called ${filled} gets ${gets}.`;
-  return fails ? ineffective('unfilled-port', finding) : { detail: finding };
+  return ineffective(fails ? 'unfilled-port' : 'unread-change', finding);
 }
 
 /** The settings that a trigger of this kind does not read. */
@@ -166,7 +153,6 @@ export function reviewOfTrigger(
   const isPublic = open !== undefined && http?.auth === 'none';
   const warnings = [
     key && warningsOfPrefix(key.prefix, 'start a run'),
-    open && formWarningOf(open),
     open && (key ?? schedule) && portWarningOf(open, key ? 'change' : 'scheduledAt'),
     open && failure && portWarningOf(open, 'failure'),
     failure && warningsOfWatching(failure, space),

@@ -23,17 +23,21 @@ test.each([
   ['result.length', 'abc', 3],
   ['result.constructor', {}, undefined],
   ['result.__proto__', JSON.parse('{"__proto__": 1}'), 1],
-  ['result == 1', '1', false],
-  ['result == null', undefined, false],
-  ['result < 2 || result >= 2', undefined, false],
-  ['result < 2 || result >= 2', null, false],
-  ["result < 'b'", 'a', true],
+  ['result === 1', '1', false],
+  ['result == null', undefined, true],
+  ['result === null', undefined, false],
+  ['result != null && result > 2', undefined, false],
+  ['result.a == result.b', { a: [{ n: 1 }], b: [{ n: 1 }] }, true],
+  ["result < '2030-02-01'", '2030-01-31', true],
+  ["result < '2030-01-31T09:00:00Z'", '2030-01-31T17:00:00+09:00', true],
+  ["result === 'none' || result > 2", 5, true],
+  ['error.code >= 500', { code: 'BUSY' }, false],
+  ['error.code == 404 || error.code < 500', {}, false],
   ["result == 'none' || result > 2", 'none', true],
   ["error.code == 429 && error.code == '429' && 400 < error.code", { code: '429' }, true],
   ['error.code == 0', { code: '' }, false],
   ["result.name || 'nobody'", {}, 'nobody'],
   [String.raw`result === 'it\'s'`, "it's", true],
-  ['!result > -1.5', 0, false],
   [' else ', 1, 'else'],
 ])('%s of %j is %j', (text, result, expected) => {
   expect(valueOf(text, result)).toBe(expected);
@@ -62,19 +66,22 @@ test.each([
   ['result >= 500', ' 6e2 ', 'the text " 6e2 " with the number 500'],
   ['result >= 500', '1,200.50', 'the text "1,200.50" with the number 500'],
   ['1 < result', '1'.repeat(201), 'the number 1 with a string of 201 characters'],
-])('%s cannot order a string and a number', (text, result, values) => {
+  ['result > 500', '900 EUR', 'the text "900 EUR" with the number 500'],
+  ['result > 500', null, 'null with the number 500'],
+  ['result.total > 500', {}, 'a missing value with the number 500'],
+  ['result > 500', [900], 'a list with the number 500'],
+  ['result > 500', { amount: 900 }, 'an object with the number 500'],
+  ["result > '1000'", '900', 'the text "900" with the text "1000"'],
+  [
+    "result > '2030-01-31'",
+    '2030-01-31T09:00Z',
+    'the text "2030-01-31T09:00Z" with the text "2030-01-31"',
+  ],
+  ['result == true', 'true', 'the text "true" with true'],
+  ["result.risk != 'high'", {}, 'a missing value with the text "high"'],
+])('%s cannot be decided for %j', (text, result, values) => {
   const detail = expect.stringContaining(`\`${text}\` compares ${values}.`);
   expect(valueOf(text, result)).toEqual({ type: 'invalid-condition', detail });
-});
-
-test.each([
-  ["result > 500 || result == 'unlimited'", 'unlimited', true],
-  ['result <= 500', 'unlimited', false],
-  ['500 > result', '', false],
-  ['result > 500', '2030-01-31', false],
-  ['error.code >= 500', { code: 'BUSY' }, false],
-])('%s is false for a string that spells no number: %j', (text, result, expected) => {
-  expect(valueOf(text, result)).toBe(expected);
 });
 
 test('a string literal means the same as in JavaScript, in each of its spellings', () => {

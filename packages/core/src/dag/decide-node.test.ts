@@ -144,8 +144,13 @@ function waysOf(ids: readonly string[], edges: readonly DagEdge[]): (readonly Da
   for (const id of ids) {
     const outgoing = edges.filter(({ from }) => from === id);
     const choices = OUTCOMES.flatMap((outcome) => {
-      const found = takenEdges(outgoing, outcome);
-      const chosen = found.ok ? [...found.value.keys()] : [];
+      // The check also assumes results that cannot be compared, for which a comparison is false.
+      const guarded = outgoing.map((edge) => ({
+        ...edge,
+        when: edge.when?.replace(/^result [<>=]/u, 'result !== null && result !== true && $&'),
+      }));
+      const found = takenEdges(guarded, outcome);
+      const chosen = outgoing.filter((_, at) => found.ok && found.value.has(guarded[at]));
       return outcome.status === 'failed' && chosen.length === 0 ? [] : [chosen];
     });
     const distinct = [
@@ -164,7 +169,7 @@ const runsIn = (way: readonly DagEdge[], id: string, edges: readonly DagEdge[]):
     (parameter) => parameter === 'needed',
   ).kind === 'run';
 
-test('saving warns about a node exactly if some run lets it run although one of its edges is not taken', () => {
+test('saving refuses a node exactly if some run lets it run although one of its edges is not taken', () => {
   const ids = ['a', 'b', 'c', 'd'];
   const drawnEdge = fc
     .record({

@@ -68,7 +68,7 @@ export function answerResultOf(
   return `{${[...members, `"question":${question ?? 'null'}`].join()}}`;
 }
 
-/** The failure of a wait with an `answer` that times out and has no `timeout` edge. */
+/** The failure of a question that times out and has no `timeout` edge. */
 export const unanswered = (node: string): Failure => ({
   type: 'timeout',
   node,

@@ -2,9 +2,11 @@
  * Evaluates a parsed expression of `when`, `value` or `while`.
  *
  * The semantics are JavaScript's, except that a missing member is `undefined` at any depth, only own
- * properties are visible, and comparisons never convert types.
+ * properties are visible, and comparisons never convert types. A comparison of a result follows the rule of
+ * the block *If*, and fails for values that cannot be compared.
  */
 import { fail, type Result, succeed } from '../base/failure.ts';
+import { msOfIsoTime } from '../text/iso-time.ts';
 
 /** The decoded result of a call, or its error as `errorOfFailure` gives it. */
 export type ConditionSubject = { readonly result: unknown } | { readonly error: unknown };
@@ -22,36 +24,84 @@ export type Expression =
       readonly right: Expression;
     };
 
+const DAY_LENGTH = '2030-01-31'.length;
+
+const instantOf = (text: string): number =>
+  msOfIsoTime(text.toUpperCase().replace(' ', 'T')) ?? Number.NaN;
+
+/** The digits of a time's fraction beyond its milliseconds. */
+const restOf = (text: string): number => Number(`0.${/\.\d{3}(\d+)/u.exec(text)?.[1] ?? 0}`);
+
 /**
- * Returns a negative number, zero or a positive number. Unless both values are numbers or both are strings,
- * it returns NaN, for which every ordering comparison is false.
+ * Returns a negative number, zero or a positive number for two numbers, two ISO days, or two ISO times with
+ * an offset. Other values have no order, and give NaN: as strings, "900" would be above "1000".
  */
 function order(left: unknown, right: unknown): number {
   if (typeof left === 'number' && typeof right === 'number')
     return left === right ? 0 : left - right;
   if (typeof left !== 'string' || typeof right !== 'string') return Number.NaN;
-  return Number(left > right) - Number(left < right);
+  if ((left.length === DAY_LENGTH) !== (right.length === DAY_LENGTH)) return Number.NaN;
+  const apartMs = instantOf(left) - instantOf(right);
+  return apartMs === 0 ? restOf(left) - restOf(right) : apartMs;
 }
+
+/** Orders any two strings, as the fields of an error need. */
+function lenientOrder(left: unknown, right: unknown): number {
+  const known = order(left, right);
+  return Number.isNaN(known) && typeof left === 'string' && typeof right === 'string'
+    ? Number(left > right) - Number(left < right)
+    : known;
+}
+
+const isNothing = (value: unknown): boolean => value === null || value === undefined;
+
+function areEqualValues(left: unknown, right: unknown): boolean {
+  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null)
+    return left === right;
+  const [members, others] = [Object.entries(left), new Map(Object.entries(right))];
+  return (
+    Array.isArray(left) === Array.isArray(right) &&
+    members.length === others.size &&
+    members.every(([name, member]) => areEqualValues(member, others.get(name)))
+  );
+}
+
+const areAlike = (left: unknown, right: unknown): boolean =>
+  (isNothing(left) && isNothing(right)) || areEqualValues(left, right);
 
 export const COMPARISONS: ReadonlyMap<string, (left: unknown, right: unknown) => boolean> = new Map(
   [
-    ['==', (left, right) => left === right],
-    ['===', (left, right) => left === right],
-    ['!=', (left, right) => left !== right],
-    ['!==', (left, right) => left !== right],
-    ['<', (left, right) => order(left, right) < 0],
-    ['<=', (left, right) => order(left, right) <= 0],
-    ['>', (left, right) => order(left, right) > 0],
-    ['>=', (left, right) => order(left, right) >= 0],
+    ['==', areAlike],
+    ['===', areEqualValues],
+    ['!=', (left, right) => !areAlike(left, right)],
+    ['!==', (left, right) => !areEqualValues(left, right)],
+    ['<', (left, right) => lenientOrder(left, right) < 0],
+    ['<=', (left, right) => lenientOrder(left, right) <= 0],
+    ['>', (left, right) => lenientOrder(left, right) > 0],
+    ['>=', (left, right) => lenientOrder(left, right) >= 0],
   ],
 );
 
-/** Matches numbers as people type them: `1,200.50`, `1 200` or `12,5`. */
-const TYPED_NUMBER = /^[+-]?(?:\d{1,3}(?:[\s,.'_]\d{3})+|\d+)(?:[.,]\d+)?$/u;
+type Comparison = Extract<Expression, { kind: 'comparison' }>;
 
-function spellsNumber(text: string): boolean {
-  const trimmed = text.trim();
-  return trimmed !== '' && (Number.isFinite(Number(trimmed)) || TYPED_NUMBER.test(trimmed));
+const isPresenceTest = ({ left, right }: Comparison): boolean =>
+  [left, right].some((side) => side.kind === 'constant' && isNothing(side.value));
+
+/** The remedy for two values that cannot be compared; `undefined` if they can. */
+function remedyOf(comparison: Comparison, left: unknown, right: unknown): string | undefined {
+  const { sign } = comparison;
+  const isOrder = /[<>]/u.test(sign);
+  if (!isOrder && (sign.length === 3 || isPresenceTest(comparison))) return undefined;
+  if (isNothing(left) || isNothing(right))
+    return 'If the value may be missing, test that first, as in `result.total != null && …`.';
+  if (!isOrder)
+    return typeof left === typeof right
+      ? undefined
+      : 'Convert both to the same type in the function. If their types may differ, write `===` or `!==`.';
+  return Number.isNaN(order(left, right))
+    ? 'Only two numbers, two ISO days, or two ISO times with an offset have an order. Convert the ' +
+        'value in the function, for example with Number().'
+    : undefined;
 }
 
 const memberOf = (holder: unknown, name: string): unknown =>
@@ -66,7 +116,11 @@ const asNumber = (value: unknown): unknown =>
 const SHOWN_LENGTH_MAX = 200;
 
 function described(value: unknown): string {
-  if (typeof value !== 'string') return `the number ${JSON.stringify(value)}`;
+  if (value === undefined) return 'a missing value';
+  if (typeof value === 'number') return `the number ${value}`;
+  if (typeof value === 'object' && value !== null)
+    return Array.isArray(value) ? 'a list' : 'an object';
+  if (typeof value !== 'string') return JSON.stringify(value);
   return value.length > SHOWN_LENGTH_MAX
     ? `a string of ${value.length} characters`
     : `the text ${JSON.stringify(value)}`;
@@ -75,18 +129,16 @@ function described(value: unknown): string {
 /**
  * Evaluates an expression. A condition holds if the value is truthy.
  *
- * Fails with `invalid-condition` if `<`, `<=`, `>` or `>=` compares a number with a numeric string. Forms,
- * paths and queries supply only strings, so returning `false` would let an order of "900" skip the approval
- * required above 500.
- * @param isDoubtful selects the strings that cause this failure. For other strings, the comparison is false
+ * A comparison of a result fails with `invalid-condition` for values that cannot be compared. Returning
+ * `false` would let an order of "900 EUR" skip the review that is required above 500. For an error the
+ * comparison is false, since most errors have no `code`.
+ * @param ordersStrictly whether ordering a string against a number fails for an error too
  */
 export function evaluate(
   { expression, source }: { readonly expression: Expression; readonly source: string },
   subject: ConditionSubject,
-  isDoubtful = spellsNumber,
+  ordersStrictly = false,
 ): Result<unknown> {
-  const isTextAndNumber = (left: unknown, right: unknown): boolean =>
-    typeof left === 'string' && typeof right === 'number' && isDoubtful(left);
   let mismatch: string | undefined;
   const valueOf = (part: Expression): unknown => {
     switch (part.kind) {
@@ -105,18 +157,22 @@ export function evaluate(
       }
       case 'comparison': {
         const [left, right] = [valueOf(part.left), valueOf(part.right)];
-        const isMixed = isTextAndNumber(left, right) || isTextAndNumber(right, left);
-        if (isMixed && /[<>]/u.test(part.sign))
-          mismatch ??= `${described(left)} with ${described(right)}`;
+        const isMixed =
+          /[<>]/u.test(part.sign) &&
+          [typeof left, typeof right].toSorted().join() === 'number,string';
+        const remedy =
+          'result' in subject || (ordersStrictly && isMixed)
+            ? remedyOf(part, left, right)
+            : undefined;
+        if (remedy !== undefined)
+          mismatch ??= `${described(left)} with ${described(right)}. ${remedy}`;
         return COMPARISONS.get(part.sign)?.(left, right);
       }
     }
   };
   const value = valueOf(expression);
   if (mismatch === undefined) return succeed(value);
-  const detail =
-    `The condition \`${source}\` compares ${mismatch}. Convert both to the same type, for ` +
-    'example with Number() in the function.';
+  const detail = `The condition \`${source}\` compares ${mismatch}`;
   return fail({ type: 'invalid-condition', detail });
 }
 

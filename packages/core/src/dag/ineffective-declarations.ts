@@ -1,15 +1,19 @@
 /**
- * The declarations that can never take effect (docs/reference/deploying.md#ineffective-declarations). Saving
- * one gives a warning, and a deploy refuses it. Do not list a declaration here if it might take effect in
+ * The declarations that can never take effect (docs/reference/deploying.md#ineffective-declarations). Every
+ * way of saving refuses them. Do not list a declaration here if it might take effect in
  * some case.
  */
+import { twoShapesOf } from './sub-dag-warnings.ts';
 import { msOfIsoTime } from '../text/iso-time.ts';
 import { VALUE_FIELD, type KeyIndex } from '../query/key-index.ts';
 import { findPathError } from '../text/value-path.ts';
 import type { DagShape } from './dag-shape.ts';
 import type { FunctionDefinition } from './dag.ts';
+import { edgeWarningsOf } from './edge-warnings.ts';
+import type { DagOf, SignatureOf } from './signature.ts';
+import { unreadAnswersOf } from './wait-problems.ts';
 import type { DagSettings, FunctionSettings } from './settings.ts';
-import { describeCondition, describeDagProblem, findConditionWarnings } from './validate-dag.ts';
+import { describeDagProblem, findConditionWarnings } from './validate-dag.ts';
 import { warningOfWhen } from './on-failure.ts';
 
 /** By the declaration's id, which is public. The command line detects two more kinds. */
@@ -24,6 +28,15 @@ const REMEDIES = {
   'misplaced-setting': 'Remove it.',
   'unknown-port': 'Correct the name, or remove it.',
   'unfilled-port': 'Give it a default, or a value in the trigger\'s "arguments".',
+  'unread-change': 'Take the parameter change, and read its members.',
+  'two-shapes': 'Connect them to a single final node.',
+  'ignored-auth-level': 'Set "auth": "api-key", or change the authLevel to anonymous.',
+  'unused-setting':
+    'Move the setting, begin that work with cloud.start, or first give it a trigger of its own.',
+  'unread-answer': 'Give the edge a condition on the answer, or pass the answer on.',
+  'outvoted-edge':
+    'Set "required": true on each edge that the node always needs, or "required": false on each edge of which one is enough.',
+  'never-runs': 'Remove "required" from edges that are alternatives.',
   'ambiguous-port': 'Rename one of the two parameters, or name the port in the trigger\'s "open".',
 };
 
@@ -43,7 +56,7 @@ export const ineffective = (id: DeclarationId, finding: string): DeclarationWarn
   detail: `${finding} ${REMEDIES[id]}`,
 });
 
-/** Whether a deploy refuses the definition for this warning. */
+/** Whether saving refuses the definition for this warning. */
 export const isIneffective = ({ id = '' }: DeclarationWarning): boolean =>
   Object.hasOwn(REMEDIES, id);
 
@@ -95,12 +108,25 @@ const warningsOfSettings = ({
     .map((finding) => ineffective('invalid-condition', finding)),
 ];
 
+/** @param dag is valid */
 export const ineffectiveOfDag = (
   dag: DagSettings & DagShape,
-): (DeclarationWarning & { readonly node?: string; readonly plain?: string | undefined })[] => [
-  ...findConditionWarnings(dag).map((error) => ({
-    ...ineffective('invalid-condition', describeDagProblem(error)),
-    plain: describeCondition(dag, error),
+  signatureOf: SignatureOf,
+  dagOf: DagOf,
+): (DeclarationWarning & { readonly node?: string })[] => [
+  ...findConditionWarnings(dag).map((error) =>
+    ineffective('invalid-condition', describeDagProblem(error)),
+  ),
+  ...edgeWarningsOf(dag, signatureOf).flatMap(({ id, node, detail }) =>
+    id === undefined ? [] : { ...ineffective(id, detail), node },
+  ),
+  ...twoShapesOf(dag, signatureOf, dagOf).map(({ node, detail }) => ({
+    ...ineffective('two-shapes', detail),
+    node,
+  })),
+  ...unreadAnswersOf(dag, dagOf).map(({ node, detail }) => ({
+    ...ineffective('unread-answer', detail),
+    node,
   })),
   ...warningsOfSettings(dag),
   ...dag.nodes.flatMap(({ id, eachKey, wait, arguments: args }) =>

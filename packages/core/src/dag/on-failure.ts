@@ -139,7 +139,7 @@ export interface FailedRun {
 function holds(when: string, error: unknown): boolean {
   const condition = conditionOf(when);
   if (!('expression' in condition)) return true;
-  const value = evaluate(condition, { error }, () => true);
+  const value = evaluate(condition, { error }, true);
   return !value.ok || Boolean(value.value);
 }
 

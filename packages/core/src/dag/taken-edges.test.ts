@@ -20,7 +20,7 @@ const edge = (to: string, fields: Partial<DagEdge>): DagEdge => ({
 });
 const EDGES = [
   edge('always', { value: 'result.n' }),
-  edge('large', { when: 'result.n > 1' }),
+  edge('large', { when: 'result.n != null && result.n > 1' }),
   edge('other', { when: 'else', parameter: undefined }),
   edge('busy', { when: "error.name == 'Busy'", value: 'error.node' }),
   edge('any', { when: 'error' }),
@@ -84,14 +84,14 @@ test.each([
     ['ok boolean', 'note any'],
     true,
   ],
-  [[{ when: 'result.ok == true' }, { when: 'result.ok == false' }], ['ok boolean'], false],
+  [[{ when: 'result.ok == true' }, { when: 'result.ok == false' }], ['ok boolean'], true],
   [
     [{ when: 'result.ok' }, { when: 'result == null' }, { when: 'error.code' }],
     ['ok boolean'],
-    false,
+    true,
   ],
   [[{ when: 'result' }], [' boolean'], true],
-  [[{ when: 'result', parameter: 'code' }], [' any'], undefined],
+  [[{ when: 'result', parameter: 'code' }], [' boolean'], true],
   [[{ when: 'result.a && !result.b' }], ['a boolean', 'b boolean'], undefined],
   [
     [{ when: "result.size && result.size == 'L'" }, { when: '5 < result.n' }],
@@ -102,7 +102,7 @@ test.each([
   [[{}], [], undefined],
 ])(
   'the edges %j of a wait ask for %j, also behind its sub-DAG',
-  (readers, expected, isTimeoutNo) => {
+  (readers, expected, isYesNo = false) => {
     const edges = readers.map((reader) => ({ from: 'in', to: 'next', ...reader }));
     const [wait, next] = [
       { id: 'in', wait: {} },
@@ -113,7 +113,7 @@ test.each([
     const shown = answers.asked.map(({ path, kind, choices }) =>
       [path.join('.'), kind, ...choices].join(' '),
     );
-    expect([shown, answers.yesNo?.isTimeoutNo]).toEqual([expected, isTimeoutNo]);
+    expect([shown, answers.yesNo !== undefined]).toEqual([expected, isYesNo]);
     const inner = { name: 'inner', nodes: [wait], edges: [] };
     expect(waitAnswersOf([around, inner], 'in/in').answers).toEqual(answers);
   },

@@ -2,11 +2,11 @@
  * Determines which answers a form offers for a wait. Unless the wait declares them, they are inferred from
  * its outgoing edges: which parts of the result the edges use, and with which types.
  */
-import { conditionOf, isTimeoutEdge } from './condition.ts';
+import { conditionOf } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
 import type { Dag, DagEdge, DagNode, Wait, DeclaredAnswer } from './dag.ts';
-import { evaluate } from './expression.ts';
-import { type Expression, isTruthy } from './expression.ts';
+import type { Expression } from './expression.ts';
+import { type DagOf, NO_DAGS } from './signature.ts';
 import { nodeAtPath } from './waits.ts';
 import { answerFieldOf } from './declared-answer.ts';
 
@@ -19,20 +19,16 @@ export interface AskedValue {
   readonly kind: (typeof KINDS)[number];
   /** The strings that the value is compared with. */
   readonly choices: readonly string[];
-  /** The value is only tested for truthiness, never compared. Any non-empty string would count as true. */
-  readonly isTruth?: boolean;
-  /** Some condition tests the value for truthiness, whatever its kind. */
-  readonly isTested?: boolean;
 }
 
 export interface WaitAnswers {
   readonly declared?: DeclaredAnswer;
   /** The values to ask for. No path is a prefix of another. */
   readonly asked: readonly AskedValue[];
-  /**
-   * Set if one boolean decides all conditions. With `isTimeoutNo`, a timeout takes the same edges as `false`.
-   */
-  readonly yesNo?: { readonly path: AskedValue['path']; readonly isTimeoutNo: boolean } | undefined;
+  /** Set if one boolean decides all conditions. */
+  readonly yesNo?: { readonly path: AskedValue['path'] } | undefined;
+  /** The conditions that an answer must be fit for. Absent if the answer is declared. */
+  readonly conditions?: readonly string[];
 }
 
 /** `truth` is a test without a comparison, and `carried` a value that travels along an edge. */
@@ -81,23 +77,12 @@ function usesIn(text: string, as: 'truth' | 'carried'): Use[] {
   return condition.about === 'result' ? usesOf(condition.expression, as) : [];
 }
 
-export const namesField = (when: string): boolean =>
-  usesIn(when, 'truth').some(({ path, kind }) => path.length > 0 || kind === 'carried');
-
-/**
- * A value that is both tested and carried along an edge, such as a comment, is not a boolean. The test only
- * checks that it is present.
- */
 function askedOf(uses: readonly Use[]): AskedValue {
-  const kinds = new Set(uses.map(({ kind }) => kind));
-  const isTruth = kinds.has('truth') && !kinds.has('carried') && !kinds.has('boolean');
-  if (isTruth) kinds.add('boolean');
+  const kinds = new Set(uses.map(({ kind }) => (kind === 'truth' ? 'boolean' : kind)));
   return {
     path: uses[0]?.path ?? [],
     kind: KINDS.findLast((kind) => kinds.has(kind)) ?? 'any',
     choices: [...new Set(uses.flatMap(({ choices }) => choices))],
-    isTruth,
-    isTested: kinds.has('truth'),
   };
 }
 
@@ -122,13 +107,8 @@ function answersOf(readers: readonly Reader[]): WaitAnswers {
     outer.has(name) ? [] : askedOf(own),
   );
   const [only, second] = asked.filter(({ kind }) => kind !== 'any');
-  if (only?.kind !== 'boolean' || second !== undefined) return { asked };
-  const { path } = only;
-  const no = resultWith(path, false);
-  const isTimeoutNo =
-    !readers.some(isTimeoutEdge) &&
-    conditions.every((when) => holds(when, no) === holds(when, null));
-  return { asked, yesNo: { path, isTimeoutNo } };
+  const isYesNo = only?.kind === 'boolean' && second === undefined;
+  return { asked, conditions, ...(isYesNo && { yesNo: { path: only.path } }) };
 }
 
 function declaredAnswersOf(declared: DeclaredAnswer): WaitAnswers {
@@ -137,15 +117,9 @@ function declaredAnswersOf(declared: DeclaredAnswer): WaitAnswers {
     ? {
         declared,
         asked: [{ path, kind: 'boolean', choices: [] }],
-        yesNo: { path, isTimeoutNo: false },
+        yesNo: { path },
       }
     : { declared, asked: [{ path, kind: 'text', choices: declared }] };
-}
-
-function holds(when: string, result: unknown): boolean {
-  const condition = conditionOf(when);
-  const value = condition.about === 'result' ? evaluate(condition, { result }) : undefined;
-  return value?.ok === true && isTruthy(value.value);
 }
 
 export type NamedDag = DagShape & Pick<Dag, 'name'>;
@@ -166,6 +140,21 @@ function readersOf(levels: readonly (readonly [DagShape, DagNode])[]): readonly 
   return readers;
 }
 
+type Levels = readonly (readonly [DagShape, DagNode])[];
+
+/** Each node along a path, with its DAG. Empty if the path names no node. */
+function levelsOf(top: DagShape | undefined, path: string, dagOf: DagOf): Levels {
+  const levels: Levels[number][] = [];
+  let dag = top;
+  for (const part of path.split('/')) {
+    const node = dag && nodeAtPath(dag, part, NO_DAGS)?.node;
+    if (dag === undefined || node === undefined) return [];
+    levels.push([dag, node]);
+    dag = node.dag === undefined ? undefined : dagOf(node.dag);
+  }
+  return levels;
+}
+
 /**
  * Returns the wait at this path and its answers. A pause between rounds has no answers, nor has a path that
  * is not a wait.
@@ -175,15 +164,42 @@ export function waitAnswersOf(
   dags: readonly NamedDag[],
   path: string,
 ): { readonly wait: Wait | undefined; readonly answers: WaitAnswers } {
-  const levels: (readonly [DagShape, DagNode])[] = [];
-  let [dag] = dags;
-  for (const part of path.split('/')) {
-    const node = dag && nodeAtPath(dag, part, () => undefined)?.node;
-    if (dag === undefined || node === undefined) return { wait: undefined, answers: { asked: [] } };
-    levels.push([dag, node]);
-    dag = dags.find(({ name }) => name === node.dag);
-  }
+  const levels = levelsOf(dags[0], path, (name) => dags.find((dag) => dag.name === name));
   const wait = levels.at(-1)?.[1].wait;
   if (wait?.answer !== undefined) return { wait, answers: declaredAnswersOf(wait.answer) };
   return { wait, answers: answersOf(wait === undefined ? [] : readersOf(levels)) };
+}
+
+/** The paths into the result that a condition or a value reads, without the leading `result`. */
+export function resultPathsIn(text: string): readonly (readonly string[])[] {
+  const pathsIn = (part: Expression): (readonly string[])[] => {
+    if (part.kind === 'constant') return [];
+    if (part.kind === 'path') return [part.names.slice(1)];
+    return part.kind === 'not' ? pathsIn(part.operand) : [part.left, part.right].flatMap(pathsIn);
+  };
+  const condition = conditionOf(text);
+  return condition.about === 'result' ? pathsIn(condition.expression) : [];
+}
+
+/**
+ * Whether the wait at this path is a question, and not a plain delay. It is if it has an `answer` or a
+ * `prompt`, or if a condition reads a field of its result. Without a `timeout` edge, a question fails when it
+ * times out, so that silence is never taken for an answer.
+ */
+export function isQuestion(top: DagShape, path: string, dagOf: DagOf): boolean {
+  const levels = levelsOf(top, path, dagOf);
+  const wait = levels.at(-1)?.[1].wait;
+  if (wait === undefined) return false;
+  if ((wait.answer ?? wait.prompt) !== undefined) return true;
+  // Each list around the wait puts an index before its fields.
+  let lists = 0;
+  const readsField = (when: string | undefined): boolean =>
+    when !== undefined && resultPathsIn(when).some(({ length }) => length > lists);
+  for (const [dag, { id, each, repeat }] of levels.toReversed()) {
+    if (readsField(repeat?.while)) return true;
+    if (each !== undefined) lists += 1;
+    if (dag.edges.some(({ from, when }) => from === id && readsField(when))) return true;
+    if (!sinksOf(dag).includes(id)) break;
+  }
+  return false;
 }

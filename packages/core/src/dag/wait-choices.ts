@@ -8,7 +8,13 @@ import type { DagEdge } from './dag.ts';
 import { decideNode } from './decide-node.ts';
 import { type FunctionOf, isPortNeeded, type SignatureOf, signaturesOf } from './signature.ts';
 import { type NodeOutcome, takenEdges } from './taken-edges.ts';
-import { type NamedDag, resultWith, type WaitAnswers, waitAnswersOf } from './wait-answers.ts';
+import {
+  isQuestion,
+  type NamedDag,
+  resultWith,
+  type WaitAnswers,
+  waitAnswersOf,
+} from './wait-answers.ts';
 import { nodeAtPath } from './waits.ts';
 import { answerResultOf, unanswered } from './declared-answer.ts';
 
@@ -26,7 +32,6 @@ interface Choice {
 interface WaitChoices {
   readonly answers: (Choice & Consequence)[];
   readonly onTimeout: Consequence & {
-    readonly answer: string | undefined;
     readonly outcome?: 'fails' | 'takes-edge';
   };
   /** The label of the answer that a result gives. */
@@ -164,7 +169,7 @@ export function waitChoicesOf(
   const hasEdge =
     dag?.edges.some((edge) => edge.from === id.replace(/\[\d+\]$/u, '') && isTimeoutEdge(edge)) ===
     true;
-  const fails = wait?.answer !== undefined && !hasEdge;
+  const fails = top !== undefined && isQuestion(top, path, dagOf) && !hasEdge;
   const timedOut: NodeOutcome = fails
     ? { status: 'failed', failure: unanswered(path) }
     : { status: 'returned', value: resultOf(undefined), isTimedOut: true };
@@ -179,7 +184,6 @@ export function waitChoicesOf(
     }),
     onTimeout: {
       ...after(timedOut),
-      answer: answers.yesNo?.isTimeoutNo === true ? 'No' : undefined,
       ...((fails || hasEdge) && { outcome: fails ? 'fails' : 'takes-edge' }),
     },
     labelOf: (result) => parts.get(members.reduce(memberOf, result)),

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { edgeWarningsOf } from './edge-warnings.ts';
 import { signaturesOf } from './signature.ts';
 import { validateDag } from './validate-dag.ts';
-import { timeoutWarningsOf } from './wait-problems.ts';
+import { isQuestion } from './wait-answers.ts';
+import { unreadAnswersOf } from './wait-problems.ts';
 
 const functionOf = () => ({ parameters: [{ name: 'x', required: false }] });
 const inner = { nodes: [{ id: 'ask', wait: { answer: 'yes-no' } }], edges: [] };
@@ -57,15 +58,33 @@ test.each([
   expect(reasonsOf(node, edge)).toEqual([expect.stringContaining(reason)]);
 });
 
-test('saving warns where the null of a timeout takes an edge that asks about a field', () => {
-  const countOf = (node: object, ...whens: string[]) =>
-    timeoutWarningsOf(dagWith(node, ...whens.map((when) => ({ when }))), dagOf).length;
-  for (const when of ['!result.rejected', "result.decision != 'reject'"]) {
-    expect(countOf({ wait: {} }, when)).toBe(1);
-    expect(countOf({ wait: {} }, when, 'timeout')).toBe(0);
-  }
-  expect(countOf({ wait: {} }, 'result.ok', 'else', 'result == null')).toBe(0);
-  expect(countOf(YES_NO, '!result.ok')).toBe(0);
+test('a wait is a question if it has an answer or a prompt, or if a condition reads a field', () => {
+  const asks = (node: object, when?: string, path = 'w') => {
+    const dag = dagWith(node, { when });
+    return isQuestion(dag, path.replace('w', dag.nodes[0]?.id ?? ''), () => ({
+      nodes: [{ id: 'inside', wait: {} }],
+      edges: [],
+    }));
+  };
+  expect([asks(YES_NO), asks({ wait: { prompt: 'Pay?' } })]).toEqual([true, true]);
+  expect(asks({ wait: {} }, '!result.rejected')).toBe(true);
+  expect(asks({ dag: 'inner' }, '!result.rejected', 'w/inside')).toBe(true);
+  expect(asks({ wait: {}, each: 'question' }, '!result[0].rejected', 'w[0]')).toBe(true);
+  expect(asks({ wait: {}, each: 'question' }, 'result.length > 0', 'w[0]')).toBe(false);
+  expect([asks({ wait: {} }), asks({ wait: {} }, 'result == null')]).toEqual([false, false]);
+});
+
+test.each([
+  [YES_NO, {}, 1],
+  [YES_NO, { parameter: 'x', value: 'result.question' }, 1],
+  [YES_NO, { when: 'result.note' }, 1],
+  [{ dag: 'inner' }, {}, 1],
+  [YES_NO, { when: 'result.ok' }, 0],
+  [YES_NO, { parameter: 'x' }, 0],
+  [YES_NO, { when: 'timeout' }, 0],
+  [{ wait: { answer: ['seen'] } }, {}, 0],
+])('behind %j, the edge %j leaves %i answers unread', (node, edge, count) => {
+  expect(unreadAnswersOf(dagWith(node, edge), dagOf)).toHaveLength(count);
 });
 
 test('a timeout and an answer are alternatives, so no warning asks for "required"', () => {

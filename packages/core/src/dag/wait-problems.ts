@@ -1,16 +1,20 @@
 /**
- * Checks the conditions on a wait's result when a DAG is saved, and reports errors and warnings
- * (docs/guides/waits.md#answers).
+ * Checks the conditions on a wait's result when a DAG is saved, and whether anything reads
+ * its answer (docs/guides/waits.md#answers).
  */
-import { isTimeoutEdge, parseCondition } from './condition.ts';
+import { isErrorEdge, isTimeoutEdge, parseCondition } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
-import type { DagEdge, DagNode, DagProblem } from './dag.ts';
-import { type AnswerSubject, schemaErrorOfCondition } from './declared-answer.ts';
-import { edgeText, type NodeWarning } from './edge-warnings.ts';
+import type { DagNode, DagProblem } from './dag.ts';
+import {
+  answerFieldOf,
+  type AnswerSubject,
+  answerValuesOf,
+  schemaErrorOfCondition,
+} from './declared-answer.ts';
+import type { NodeWarning } from './edge-warnings.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
 import type { DagOf } from './signature.ts';
-import { takenEdges } from './taken-edges.ts';
-import { namesField } from './wait-answers.ts';
+import { resultPathsIn } from './wait-answers.ts';
 
 /** The wait that gives the result of one call of this node: the node, or the only sink of its sub-DAG. */
 function waitBehind(node: DagNode | undefined, dagOf: DagOf, depth = 0): DagNode['wait'] {
@@ -79,32 +83,30 @@ export function waitProblems(dag: DagShape, dagOf: DagOf): readonly DagProblem[]
 }
 
 /**
- * Warns about waits without an `answer` whose timeout would be mistaken for an answer: the `null` result
- * takes an edge whose condition tests a field.
+ * Finds the waits after which the DAG goes on in the same way for every declared answer, so that No would do
+ * what Yes does.
  * @param dag is valid
  */
-export function timeoutWarningsOf(dag: DagShape, dagOf: DagOf): readonly NodeWarning[] {
+export function unreadAnswersOf(dag: DagShape, dagOf: DagOf): readonly NodeWarning[] {
   const edgesFrom = Map.groupBy(dag.edges, ({ from }) => from);
   const waitOf = waitsBehind(dag, dagOf);
   return dag.nodes.flatMap((node) => {
-    const wait = waitOf(node);
-    if (wait === undefined || wait.answer !== undefined) return [];
-    const value = node.each === undefined ? 'null' : '[null]';
-    const taken = takenEdges(edgesFrom.get(node.id) ?? [], {
-      status: 'returned',
-      value,
-      isTimedOut: true,
-    });
-    const asking: DagEdge[] = taken.ok ? [...taken.value.keys()] : [];
-    return asking
-      .filter(({ when }) => when !== undefined && namesField(when))
-      .map((edge) => {
-        const finding = `If nobody answers ${node.id}, its result is null, and the edge ${edgeText(edge)} is taken.`;
-        return {
-          node: node.id,
-          detail: `${finding} Declare the wait’s "answer", or give it an edge with "when": "timeout".`,
-          plain: `${finding} Declare the wait’s answer, or give it an edge for its timeout.`,
-        };
-      });
+    const { id } = node;
+    const answer = waitOf(node)?.answer;
+    const onward = edgesFrom.get(id)?.filter((edge) => !isErrorEdge(edge) && !isTimeoutEdge(edge));
+    if (answer === undefined || answerValuesOf(answer).length < 2 || !onward?.length) return [];
+    const field = answerFieldOf(answer);
+    const reads = (text: string | undefined, isOfList: boolean): boolean =>
+      text !== undefined &&
+      resultPathsIn(text).some((path) => (path[isOfList ? 1 : 0] ?? field) === field);
+    const isList = node.each !== undefined;
+    const isRead =
+      reads(node.repeat?.while, false) ||
+      onward.some(
+        ({ when, parameter, value = 'result' }) =>
+          reads(when, isList) || (parameter !== undefined && reads(value, isList)),
+      );
+    const detail = `Nothing reads the answer of ${id}, so ${onward[0]?.to} runs after every answer.`;
+    return isRead ? [] : { node: id, detail };
   });
 }

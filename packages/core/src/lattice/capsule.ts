@@ -74,6 +74,9 @@ export interface MergedMetadata {
 export interface CounterShare {
   readonly up: number;
   readonly down: number;
+  /** The millionths that the exact sum has beyond `up`. Only a sum of over 15 digits needs any. */
+  readonly upRest?: number | undefined;
+  readonly downRest?: number | undefined;
 }
 
 export interface CounterCapsule extends MergedMetadata, AfterDelete {

@@ -3,13 +3,24 @@
  */
 import { joinEntries } from '../collections/grown-map.ts';
 import type { CounterCapsule, CounterShare } from './capsule.ts';
+import { isAtLeast, negated, type Sum, sumOf } from './exact-sums.ts';
 import { joinMerged } from './merged-metadata.ts';
 
 export const NO_SHARE: CounterShare = { up: 0, down: 0 };
 
+const upOf = ({ up, upRest }: CounterShare): Sum => ({ value: up, rest: upRest });
+const downOf = ({ down, downRest }: CounterShare): Sum => ({ value: down, rest: downRest });
+
+const shareOf = (up: Sum, down: Sum): CounterShare => ({
+  up: up.value,
+  down: down.value,
+  ...(up.rest !== undefined && { upRest: up.rest }),
+  ...(down.rest !== undefined && { downRest: down.rest }),
+});
+
 export function joinShares(a: CounterShare, b: CounterShare): CounterShare {
-  if (a.up >= b.up && a.down >= b.down) return a;
-  return { up: Math.max(a.up, b.up), down: Math.max(a.down, b.down) };
+  const [hasUp, hasDown] = [isAtLeast(upOf(a), upOf(b)), isAtLeast(downOf(a), downOf(b))];
+  return hasUp && hasDown ? a : shareOf(upOf(hasUp ? a : b), downOf(hasDown ? a : b));
 }
 
 function joinStates(a: CounterCapsule, b: CounterCapsule): CounterCapsule {
@@ -20,12 +31,24 @@ function joinStates(a: CounterCapsule, b: CounterCapsule): CounterCapsule {
 export const joinCounters = (a: CounterCapsule, b: CounterCapsule): CounterCapsule =>
   joinMerged(a, b, joinStates, (state, metadata) => ({ ...state, ...metadata }));
 
-export function counterTotal(capsule: CounterCapsule): number {
-  let total = 0;
-  for (const share of capsule.shares.values()) total += share.up - share.down;
-  return total;
+/** The increments of these shares less their decrements, as the number that is nearest to the exact value. */
+export const amountOfShares = (shares: readonly CounterShare[]): number =>
+  sumOf([...shares.map(upOf), ...shares.map((share) => negated(downOf(share)))]).value;
+
+export const counterTotal = ({ shares }: CounterCapsule): number =>
+  amountOfShares([...shares.values()]);
+
+/** One share that stands for those of all writers. */
+export function totalShareOf({ shares }: CounterCapsule): CounterShare {
+  const all = [...shares.values()];
+  return shareOf(sumOf(all.map(upOf)), sumOf(all.map(downOf)));
 }
 
 /** The share after one more operand. A number below zero counts as a decrement. */
-export const addToShare = (share: CounterShare, add: number): CounterShare =>
-  add >= 0 ? { ...share, up: share.up + add } : { ...share, down: share.down - add };
+export function addToShare(share: CounterShare, add: number): CounterShare {
+  if (add === 0) return share;
+  const [up, down] = [upOf(share), downOf(share)];
+  return add > 0
+    ? shareOf(sumOf([up, { value: add }]), down)
+    : shareOf(up, sumOf([down, { value: -add }]));
+}

@@ -6,6 +6,7 @@ import { mapFold } from '../collections/layered-map.ts';
 import { setSum } from '../collections/layered-set.ts';
 import { isDeleted } from './capsule-view.ts';
 import type { Capsule, CounterCapsule, MapField, SetCapsule } from './capsule.ts';
+import { totalShareOf } from './counter-capsule.ts';
 import { withoutExpiry } from './register-capsule.ts';
 import { hashOfText } from '../text/hash-of-text.ts';
 
@@ -23,13 +24,10 @@ function sumOf<Item>(items: Iterable<Item>, textOf: (item: Item) => string): num
   return sum;
 }
 
-function totalsOf({ shares }: CounterCapsule): string {
-  let [up, down] = [0, 0];
-  for (const share of shares.values()) {
-    up += share.up;
-    down += share.down;
-  }
-  return shares.size === 0 ? '' : `${up} ${down}`;
+function totalsOf(counter: CounterCapsule): string {
+  const { up, down, upRest, downRest } = totalShareOf(counter);
+  const rests = (upRest ?? downRest) === undefined ? '' : ` ${upRest} ${downRest}`;
+  return counter.shares.size === 0 ? '' : `${up} ${down}${rests}`;
 }
 
 /**

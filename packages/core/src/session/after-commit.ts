@@ -1,6 +1,7 @@
 /**
  * The session with which a run continues after `cloud.commit()`.
  */
+import { groundsOf } from './watched-keys.ts';
 import { levelTraits } from '../base/consistency-level.ts';
 import { seenByKey, startSession } from './session-steps.ts';
 import { contextForToken } from './session-token.ts';
@@ -19,6 +20,7 @@ export function sessionAfterCommit(session: Session): Session {
     ...startSession({ invocation, attempt, level, token, isTokenBinding: true }),
     participants,
     ...(watched && { watched }),
+    ...(session.grounds && { grounds: groundsOf(session) }),
     ...(receipts && { receipts }),
     ...(isFresh && { isFresh }),
   };

@@ -73,6 +73,12 @@ export interface Lasting {
   readonly starts?: Session['starts'];
 }
 
+/**
+ * By key, the tag of the value that was read, or `''` if it had none. `null` stands for a key that the run has
+ * also written.
+ */
+export type WatchGrounds = ReadonlyMap<Key, string | null>;
+
 export interface Session {
   readonly invocation: InvocationId;
   readonly attempt: number;
@@ -119,6 +125,8 @@ export interface Session {
   readonly starts?: ReadonlyMap<InvocationId, Start | Signal> | undefined;
   /** The keys passed to `cloud.watch`, without their space. A failed call's keys are dropped. */
   readonly watched?: readonly Key[] | undefined;
+  /** At an endpoint that streams: what was read, on which the permission to watch may rest. */
+  readonly grounds?: WatchGrounds | undefined;
   /** The receipts of its calls' keyed requests and listed pages. They are dropped with `writes`. */
   readonly receipts?: ReadonlyMap<string, true> | undefined;
   /** The session sees all that was committed before it began: its first access to a key asks storage. */
@@ -158,7 +166,8 @@ export const isEmptySession = (session: Session): boolean =>
   session.ranges === undefined &&
   session.starts === undefined &&
   session.receipts === undefined &&
-  session.watched === undefined;
+  session.watched === undefined &&
+  session.grounds === undefined;
 
 /** Whether the session has something to commit. */
 export const hasChanges = ({ writes, starts }: Session): boolean =>

@@ -9,26 +9,18 @@ type Decoder = new (
   options?: { readonly fatal: boolean; readonly ignoreBOM: boolean },
 ) => { readonly encoding: string; decode: (bytes: Uint8Array) => string };
 
-/** Decodes a body with its declared charset. Returns `undefined` if the bytes are invalid in that charset. */
+/** Decodes a body with its declared charset. Returns `undefined` if that is unknown, or the bytes do not fit it. */
 export function textOfBody(bytes: Uint8Array, type: string, Decoder: Decoder): string | undefined {
-  const decode = (encoding: string): string | undefined => {
-    try {
-      // Keep a UTF-8 byte order mark, because a signature of the body includes it.
-      return new Decoder(encoding, { fatal: true, ignoreBOM: encoding === 'utf-8' }).decode(bytes);
-    } catch {
-      return undefined;
-    }
-  };
-  // Fall back to UTF-8 for unknown charsets, since senders have their own names for it, such as utf8mb4.
-  const encoding = encodingOf(charsetIn(type) ?? 'utf-8', Decoder) ?? 'utf-8';
-  if (encoding === 'utf-8') return decode(encoding);
-  // Some senders label everything as Latin-1. Real Latin-1 JSON is almost never valid multi-byte UTF-8 by
-  // chance.
-  const inUtf8 = isJsonType(type) ? decode('utf-8') : undefined;
-  if (inUtf8 !== undefined && inUtf8.length < bytes.length) return inUtf8;
-  // Java sends `utf-16` as big-endian, with a byte order mark.
-  const isHighFirst = encoding === 'utf-16le' && bytes[0] === 0xfe && bytes[1] === 0xff;
-  return decode(isHighFirst ? 'utf-16be' : encoding);
+  const stated = charsetIn(type) ?? 'utf-8';
+  // The charset `utf-16` leaves the order of the bytes to a byte order mark.
+  const charset =
+    /^utf-16$/iu.test(stated) && bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : stated;
+  try {
+    // Keep a UTF-8 byte order mark, because a signature of the body includes it.
+    return new Decoder(charset, { fatal: true, ignoreBOM: charset.endsWith('8') }).decode(bytes);
+  } catch {
+    return undefined;
+  }
 }
 
 export const isJsonType = (type: string): boolean =>

@@ -14,30 +14,30 @@ export type DecodedText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly reason: string };
 
-/** Detects the encoding by its byte order mark, or by the zero bytes of a leading ASCII character. */
-function encodingOf(bytes: Uint8Array): 'UTF-8' | 'UTF-16LE' | 'UTF-16BE' | 'UTF-32' {
-  const first = bytes[0];
-  const second = bytes[1];
-  if (first === 0 && second === 0) return 'UTF-32';
-  if ((first === 0xff && second === 0xfe) || second === 0) {
-    return bytes[2] === 0 && bytes[3] === 0 ? 'UTF-32' : 'UTF-16LE';
-  }
-  return (first === 0xfe && second === 0xff) || first === 0 ? 'UTF-16BE' : 'UTF-8';
-}
+/** The encoding that a byte order mark declares. UTF-8 needs none. */
+const MARKS = new Map([
+  ['255,254', 'UTF-16LE'],
+  ['254,255', 'UTF-16BE'],
+]);
+
+const markedEncodingOf = (bytes: Uint8Array): string | undefined =>
+  MARKS.get(bytes.subarray(0, 2).join());
 
 const refused = (why: string): DecodedText => ({
   ok: false,
   reason: `is not UTF-8: ${why}. Save it as UTF-8.`,
 });
 
-/** Decodes UTF-8 or UTF-16 and strips the byte order mark. Other encodings are refused, not guessed. */
+/** Decodes UTF-8, or the UTF-16 that a byte order mark declares, and strips the mark. */
 export function decodeText(bytes: Uint8Array, TextDecoder: Decoder): DecodedText {
-  const encoding = encodingOf(bytes);
-  if (encoding === 'UTF-32') return refused('it looks like UTF-32, or is not text');
+  const encoding = markedEncodingOf(bytes) ?? 'UTF-8';
   try {
-    return { ok: true, text: new TextDecoder(encoding, { fatal: true }).decode(bytes) };
+    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return text.slice(0, 2).includes('\0')
+      ? refused('it begins with zero bytes, like UTF-32, or UTF-16 without a byte order mark')
+      : { ok: true, text };
   } catch {
-    if (encoding !== 'UTF-8') return refused('it looks like UTF-16 that is cut off or damaged');
+    if (encoding !== 'UTF-8') return refused('it is UTF-16 that is cut off or damaged');
     const lenient = new TextDecoder(encoding, { fatal: false }).decode(bytes);
     const place = placeIn(lenient, lenient.indexOf('\uFFFD'));
     return refused(`${place} has a character of another encoding, such as Windows-1252`);

@@ -12,12 +12,13 @@ import {
   fail,
   type Failure,
   type FunctionDefinition,
+  type FunctionForm,
   type FunctionWarning,
   type PythonPackages,
   type Result,
   succeed,
 } from '@stormglass/core';
-import { readPython } from './read-python.ts';
+import { readPythonToSave } from './read-python.ts';
 
 type Warnings = readonly FunctionWarning[] | undefined;
 
@@ -41,13 +42,14 @@ export async function draftPython(
   name: string,
   body: FunctionBody,
   interpreter: Interpreter,
+  savedForm?: FunctionForm,
 ): Promise<Result<Omit<FunctionDefinition, 'version'>>> {
   const { source, files = {} } = body;
   const modules = Object.entries(files).filter(([path]) => path.endsWith('.py'));
   const texts = new Map([['', source], ...modules]);
   const syntaxError = await interpreter.checkSyntax(texts);
   if (syntaxError !== undefined) return fail(syntaxError);
-  const entry = readPython(source, body);
+  const entry = readPythonToSave(source, body, savedForm);
   if (!entry.ok) return entry;
   const locked = await interpreter.lock(body);
   if (!locked.ok) return locked;

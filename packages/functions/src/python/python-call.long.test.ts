@@ -264,20 +264,39 @@ def main(cloud):
     expect(f.disposition).toBe('keep');
   });
 
-  test('warns of the threads and tasks that a call leaves at work', async () => {
-    using f = start(`import asyncio, threading
+  test('a call finishes the threads and tasks that its function has left, or fails', async () => {
+    const source = `import asyncio, threading, time
 from concurrent.futures import ThreadPoolExecutor
-never = threading.Event()
 pool = ThreadPoolExecutor(1)
-async def main(how):
-    if how == "task": asyncio.create_task(asyncio.Event().wait())
-    elif how == "pool": pool.submit(int).result()
-    else: threading.Thread(target=never.wait, daemon=how == "daemon").start()`);
-    for (const how of ['pool', 'daemon', 'thread', 'task']) await f.result({ how });
-    expect(f.lines.map((line) => /with (1 \w+) still/u.exec(line)?.[1])).toEqual([
-      '1 thread',
-      '1 task',
-    ]);
+async def main(cloud, how):
+    def move():
+        cloud.put("a", 1)
+        time.sleep(0.01)
+        if how == "failing thread": raise ValueError("late")
+        cloud.put("b", 1)
+    async def move_later(seconds):
+        await asyncio.sleep(seconds)
+        if how == "failing task": raise ValueError("late")
+        await asyncio.to_thread(move)
+    if how == "pool": pool.submit(move)
+    if how == "daemon": threading.Thread(target=threading.Event().wait, daemon=True).start()
+    if "thread" in how: threading.Thread(target=move).start()
+    if "early" in how:
+        asyncio.create_task(move_later(600))
+        await asyncio.sleep(0)
+    if "task" in how: asyncio.create_task(move_later(0.01))`;
+    using f = start(source, { answer: () => ({ status: 'done' }) });
+    for (const how of ['thread', 'pool', 'task']) {
+      await f.result({ how });
+      expect(f.requests.splice(0), how).toMatchObject([{ key: 'a' }, { key: 'b' }]);
+    }
+    await f.result({ how: 'daemon' });
+    expect(f.lines).toEqual([]);
+    await f.result({ how: 'early' });
+    expect(f.lines).toEqual([expect.stringContaining('is cancelled')]);
+    for (const how of ['failing thread', 'failing task'])
+      expect((await f.failure({ how })).detail).toContain('ValueError: late');
+    expect((await f.failure({ how: 'early task' })).detail).toContain('Only a part of that work');
   });
 
   test('cancel passes failed=True on', async () => {

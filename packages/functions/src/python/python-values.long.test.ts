@@ -79,6 +79,7 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
 
       const refused = [
         ['qty', '2.5', "qty takes int, not '2.5'"],
+        ['qty', 2.5, 'qty takes int, not 2.5'],
         ['qty', '1_000', 'takes int'],
         ['qty', ['1', '2'], 'takes int'],
         ['gift', 'maybe', 'takes bool'],
@@ -96,11 +97,6 @@ def main(qty: int = 1, gift: bool = False, price: float = 0, cents: Decimal = No
           parameter: of,
           detail: expect.stringContaining(words),
         });
-
-      expect(await f.result({ of: 'qty', qty: 2.5 })).toBe('2.5');
-      expect(f.lines).toEqual([
-        expect.stringMatching(/^warn .*qty received float in place of int/u),
-      ]);
     },
   );
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readPython } from './read-python.ts';
+import { readPython, readPythonToSave } from './read-python.ts';
 import { topLevelOf } from './top-level.ts';
 
 /** The function, its form, and its ports, of which the optional ones have a `?`. */
@@ -61,6 +61,19 @@ test.each([
   ['other["path"]  # e["httpMethod"]', 'lambda'],
 ])('a handler that reads %s has the form %s', (code, form) => {
   expect(read(`def handler(e, context):\n    return ${code}`)).toBe(`handler ${form} event?`);
+});
+
+test.each([
+  ['def create(event, context): pass', 'lambda'],
+  ['def f(event): pass', 'openlambda'],
+  ['def square(_, x): pass', 'cloudburst'],
+  ['def handler(e, context): return e["httpMethod"]', 'lambda-1.0'],
+] as const)('%j is saved only with a stated or a saved form', (source, form) => {
+  expect(readPythonToSave(source, {})).toMatchObject({
+    failure: { detail: expect.stringContaining(`"${form}"`) },
+  });
+  for (const entry of [readPythonToSave(source, { form }), readPythonToSave(source, {}, form)])
+    expect(entry).toMatchObject({ value: { form } });
 });
 
 test('takes the export and the form that are named, or says what is wrong', () => {

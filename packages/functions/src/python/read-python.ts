@@ -2,13 +2,22 @@
  * Finds the function of a Python source, its form and its ports. The studio and the server both use this, and
  * neither runs the source. Whether the syntax is right is for CPython to say.
  */
-import { fail, type FunctionForm, type Parameter, type Result, succeed } from '@stormglass/core';
+import {
+  askForForm,
+  fail,
+  type FunctionForm,
+  type Parameter,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { statementsOf } from './python-lines.ts';
 import { type Defined, topLevelOf } from './top-level.ts';
 
 export interface PythonEntry {
   readonly exportName: string;
   readonly form: FunctionForm;
+  /** The forms that the source allows as well. */
+  readonly otherForms: readonly FunctionForm[];
   /** Whether the function takes an event, and an endpoint sends its result as Lambda's. */
   readonly isHandler: boolean;
   readonly parameters: readonly Parameter[];
@@ -58,6 +67,19 @@ function formOf(name: string, defined: Defined): FunctionForm {
   }
   if (first === '_') return /^_*(?:context|ctx)?$/u.test(second ?? '.') ? 'lambda' : 'cloudburst';
   return 'ports';
+}
+
+/** Only the names `handler`, `lambda_handler` and `cloudburst` are certain signs of a platform. */
+function otherFormsOf(name: string, defined: Defined, form: FunctionForm): readonly FunctionForm[] {
+  const isCertain =
+    form === 'ports' ||
+    defined.kind !== 'def' ||
+    /^(?:lambda_)?handler$/u.test(name) ||
+    namesOf(defined)[0] === 'cloudburst';
+  return [
+    ...(form === 'lambda-1.0' ? (['lambda'] as const) : []),
+    ...(isCertain ? [] : (['ports'] as const)),
+  ];
 }
 
 function chooseName(
@@ -133,6 +155,21 @@ function missingOf(
   return `The source has ${has}. Call one \`main\`, or name it in \`export\`.`;
 }
 
+/** Like {@link readPython}, but refuses an ambiguous source, unless it fits the saved version's form. */
+export function readPythonToSave(
+  source: string,
+  named: Named,
+  saved?: FunctionForm,
+): Result<PythonEntry> {
+  const entry = readPython(source, named);
+  if (!entry.ok || named.form !== undefined) return entry;
+  const { form, otherForms } = entry.value;
+  const isFormat1 = saved === 'lambda-1.0' && form === 'lambda';
+  if (isFormat1) return readPython(source, { ...named, form: saved });
+  if (otherForms.length === 0 || saved === form) return entry;
+  return fail({ type: 'unsupported-signature', detail: askForForm([form, ...otherForms]) });
+}
+
 export function readPython(source: string, named: Named): Result<PythonEntry> {
   const refuse = (detail: string) => fail({ type: 'unsupported-signature', detail });
   if (named.form !== undefined && !FORMS.includes(named.form))
@@ -168,6 +205,7 @@ export function readPython(source: string, named: Named): Result<PythonEntry> {
   return succeed({
     exportName: chosen,
     form,
+    otherForms: named.form === undefined ? otherFormsOf(chosen, defined, form) : [],
     isHandler,
     parameters: isHandler ? [{ name: 'event', required: false }] : portsOf(defined, form),
     cloudPosition: position >= 0 ? position : implied,

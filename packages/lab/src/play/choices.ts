@@ -10,6 +10,7 @@ import {
   nodeAtPath,
   PAUSE,
   checkDeclaredAnswer,
+  isQuestion,
 } from '@stormglass/core';
 import { seededRandom } from '@stormglass/simulator';
 import type { Calls } from './ancestors.ts';
@@ -78,7 +79,7 @@ export function waitOf({ program }: Pick<Stage, 'program'>, { plan }: Run, path:
       : outgoing.some(({ parameter, when }) => (parameter ?? when) !== undefined);
   return {
     answer: wait?.answer,
-    tellsTimeout: hasEdge || wait?.answer !== undefined,
+    tellsTimeout: hasEdge || isQuestion(plan.dag, path, dagOf),
     /** Whether the rest of the run depends on a value that nobody has named. */
     lacksValue:
       wait !== undefined &&

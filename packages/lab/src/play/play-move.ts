@@ -7,7 +7,8 @@ import {
   isKey,
   isWaitPath,
   must,
-  checkDeclaredAnswer,
+  readResume,
+  waitAnswersOf,
   segmentOfId,
 } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '@stormglass/runtime';
@@ -153,13 +154,13 @@ function resumeWait(
     return `The run ${run.name} has no wait ${node}.`;
   if (run.status === 'planned') return `${node} cannot be resumed before the start of ${run.name}.`;
   if (run.hasEnded) return `${node} cannot be resumed: the run has ended.`;
-  const { answer, tellsTimeout } = waitOf(stage, run, node);
+  const { tellsTimeout } = waitOf(stage, run, node);
   if (tellsTimeout && value === 'null' && caller === undefined)
     return run.segments.resume(node, { value, by: 'timeout' })?.detail;
-  return (
-    checkDeclaredAnswer(answer, value) ??
-    run.segments.resume(node, { value, by: 'request', caller })
-  )?.detail;
+  const { answers } = waitAnswersOf([run.plan.dag, ...stage.program.dags.values()], node);
+  const read = readResume(answers, value);
+  if (!read.ok) return read.failure.detail;
+  return run.segments.resume(node, { value: read.value, by: 'request', caller })?.detail;
 }
 
 async function writePlanned(stage: Stage, key: string): Promise<MoveOutcome> {

@@ -297,6 +297,7 @@ export class Recorder {
         siblings,
         version,
         seq,
+        ...(message.type === 'cache.get' && message.isValidated === true && { isValidated: true }),
       });
     };
     if (message.type === 'cache.write') {

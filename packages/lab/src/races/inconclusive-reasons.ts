@@ -20,6 +20,7 @@ export interface InconclusiveReason {
     | 'unread-key'
     | 'missing-name'
     | 'blind-spot'
+    | 'idle-run'
     | 'no-writes'
     | 'random';
   /** A sentence. */

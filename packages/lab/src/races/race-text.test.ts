@@ -27,7 +27,7 @@ test.each([
     'No level prevents it. At Serializable, its runs fail.',
   ],
   [{ causal: sampled }, 'A sample of orders did not show it at Causal.'],
-  [{ causal: undefined }, 'Some levels have no verdict.'],
+  [{ causal: undefined }, 'No verdict at Causal: The search did not get to it.'],
 ])('only a complete search says that a level prevents a race: %#', (others, text) => {
   expect(preventionText(levelsWith(others), false)).toBe(text);
 });

@@ -78,12 +78,18 @@ export function preventionText({ levels }: Pick<Race, 'levels'>, isSearching: bo
   const isRefused = serializable !== undefined && serializable.unfinished >= serializable.tried;
   if (isRefused && broken.length === allLevels.length - 1)
     return 'No level prevents it. At Serializable, its runs fail.';
-  const isOpen = holding.length + sampled.length + broken.length < allLevels.length;
+  const open = allLevels.filter((level) => ![...holding, ...sampled, ...broken].includes(level));
+  const byReason = Map.groupBy(open, (level) => {
+    const result = levels[level];
+    return (result && inconclusiveReasonsOf(result)[0]?.text) ?? 'The search did not get to it.';
+  });
   const names = (some: readonly ConsistencyLevel[]) => listText(some.map((one) => levelWords(one)));
   return [
     holding.length > 0 && `${names(holding)} ${holding.length === 1 ? 'prevents' : 'prevent'} it.`,
     sampled.length > 0 && `A sample of orders did not show it at ${names(sampled)}.`,
-    isOpen && (isSearching ? 'Trying the other levels…' : 'Some levels have no verdict.'),
+    ...(isSearching
+      ? [open.length > 0 && 'Trying the other levels…']
+      : Array.from(byReason, ([reason, some]) => `No verdict at ${names(some)}: ${reason}`)),
   ]
     .filter((text) => text !== false)
     .join(' ');

@@ -136,6 +136,8 @@ const unequalReads = (interleaving: PlayedInterleaving, nodes: 'one' | 'two') =>
       .filter((one) => (one.node === read.node) === (nodes === 'one'))
       .find(
         (other) =>
+          // Finding a newer value is the purpose of an update.
+          read.isValidated !== true &&
           !same(answerOf(other), answerOf(read)) &&
           !followsOwnWrite(other) &&
           !followsOwnWrite(read),

@@ -10,7 +10,7 @@ import {
   type RandomDraw,
   targetName,
 } from '@stormglass/contract/lab';
-import type { Key } from '@stormglass/core';
+import { type Key, ownMemberOf } from '@stormglass/core';
 import { isPause } from '../play/choices.ts';
 import { isRead } from '../play/gated-call.ts';
 import { initialDataOf } from '../play/initial-data.ts';
@@ -56,6 +56,10 @@ export class CoverageTally {
   readonly #writingRuns = new Set<string>();
   /** Run → the keys and prefixes that it has looked for, spelt as in `absentKeys`. */
   readonly #lookedUp = new Map<string, Set<string>>();
+  /** The runs that have ended without refusing their caller. */
+  readonly #accepting = new Set<string>();
+  /** Run → its last result. */
+  readonly #results = new Map<string, unknown>();
   readonly #blindSpots = new Set<BlindSpot>();
   readonly #draws = new Map<string, RandomDraw>();
   #readsDate = false;
@@ -81,7 +85,10 @@ export class CoverageTally {
     }
     for (const spot of interleaving.blindSpots) this.#blindSpots.add(spot);
     if (hasLateWake(interleaving)) this.#blindSpots.add('poll');
-    for (const { name, status, error } of end.runs) {
+    for (const { name, status, error, results } of end.runs) {
+      const result = Object.values(results).at(-1);
+      this.#results.set(name, result);
+      if (!(Number(ownMemberOf(result, 'statusCode')) >= 400)) this.#accepting.add(name);
       if (status === 'succeeded' || error?.type === 'cancelled') this.#endedWell.add(name);
       else if (error !== undefined && !this.#failures.has(name))
         this.#failures.set(name, error.detail);
@@ -119,6 +126,16 @@ export class CoverageTally {
         return this.#writingRuns.has(run.name) || keys.length === 0
           ? []
           : { target: targetName(run), keys: some(keys, MISSING_LISTED_MAX) };
+      }),
+      readKeys: some(
+        new Set([...this.#lookedUp.values()].flatMap((keys) => [...keys])),
+        KEYS_LISTED_MAX,
+      ),
+      idleRuns: allRuns(experiment).flatMap((run) => {
+        const hasRead = this.#lookedUp.has(run.name) && this.#accepting.has(run.name);
+        return hasRead || this.#writingRuns.has(run.name)
+          ? []
+          : { target: targetName(run), result: this.#results.get(run.name) };
       }),
       blindSpots: [...this.#blindSpots],
       ...(this.#readsDate && { startMs: initialDataOf(experiment).startMs }),

@@ -4,7 +4,21 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { EngineRefused } from './engine-refused.ts';
-import { parsePostgresUrl } from './postgres-url.ts';
+import { parsePostgresUrl as parseAsGiven } from './postgres-url.ts';
+
+/** A remote host needs an `sslmode` or a root certificate, which most cases are not about. */
+const parsePostgresUrl = (url: string, environment?: NodeJS.ProcessEnv) =>
+  parseAsGiven(
+    /ssl|secret/u.test(url) ? url : `${url}${url.includes('?') ? '&' : '?'}sslmode=prefer`,
+    environment,
+  );
+
+test('only a local database may go unverified without being asked', () => {
+  for (const hosts of ['db', '127.0.0.1,10.0.0.2', '127.0.0.1.example'])
+    expect(() => parseAsGiven(`postgres://u@${hosts}/x`), hosts).toThrow('state sslmode=prefer');
+  for (const hosts of ['localhost', '127.0.0.2,[::1]', '%2Frun%2Fpostgresql'])
+    expect(parseAsGiven(`postgres://u@${hosts}/x`).transports(), hosts).toContain(false);
+});
 
 test('a URL names several hosts, and its parts may be percent-encoded', () => {
   const target = parsePostgresUrl(

@@ -160,12 +160,19 @@ function rootCertificatesOf(named: string | undefined): string | string[] | unde
   return fileOf('sslrootcert', named ?? (existsSync(usual) ? usual : undefined));
 }
 
-function transportsOf(parameters: Parameters): (ConnectionOptions | false)[] {
+const isLocal = (host: PostgresHost): boolean =>
+  isSocket(host) || /^(?:localhost|127(?:\.\d+){3}|::1)$/iu.test(host.host);
+
+/** Whoever can pose as the database can join the cluster, so a remote one is verified by default. */
+function transportsOf(
+  parameters: Parameters,
+  hosts: readonly PostgresHost[],
+): (ConnectionOptions | false)[] {
   choiceOf(parameters, 'gssencmode', ['disable', 'prefer']);
   const root = parameters.get('sslrootcert');
   const usual = choiceOf(parameters, 'ssl', ['true']) === undefined ? 'prefer' : 'require';
-  const mode =
-    choiceOf(parameters, 'sslmode', SSL_MODES) ?? (root === 'system' ? 'verify-full' : usual);
+  const stated = choiceOf(parameters, 'sslmode', SSL_MODES);
+  const mode = stated ?? (root === 'system' || !hosts.every(isLocal) ? 'verify-full' : usual);
   if (mode === 'disable') return [false];
   if (root === 'system' && mode !== 'verify-full')
     throw new EngineRefused(
@@ -174,7 +181,9 @@ function transportsOf(parameters: Parameters): (ConnectionOptions | false)[] {
   const ca = rootCertificatesOf(root);
   if (ca === undefined && mode.startsWith('verify'))
     throw new EngineRefused(
-      `sslmode=${mode} needs a root certificate. Add sslrootcert=FILE to ENGINE, or sslrootcert=system for a public authority.`,
+      `sslmode=${mode}${stated === undefined ? ', the default for another host,' : ''} needs a root certificate. ` +
+        'Add sslrootcert=FILE to ENGINE, or sslrootcert=system for a public authority. On a network that you ' +
+        'trust, state sslmode=prefer.',
     );
   const tls: ConnectionOptions = {
     ca,
@@ -201,7 +210,7 @@ export function parsePostgresUrl(url: string, environment = process.env): Postgr
     password: parameters.get('password') ?? decoded(parts['password'] ?? ''),
     passfile: parameters.get('passfile'),
   };
-  const transports = transportsOf(parameters);
+  const transports = transportsOf(parameters, hosts);
   const idleMs = 1_000 * (Number(parameters.get('keepalives_idle')) || 0);
   return {
     hosts,

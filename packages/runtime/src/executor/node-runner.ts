@@ -37,7 +37,7 @@ import { withoutWork } from '../protocol/values/path-time.ts';
 import { reasonOf } from '../protocol/values/restart-reason.ts';
 import { isOneFunction } from '../protocol/values/sub-dag.ts';
 import { argumentSources } from './attempt/argument-sources.ts';
-import type { CallEnd, CallOutcome } from './attempt/call-end.ts';
+import { type CallEnd, type CallOutcome, failedCondition } from './attempt/call-end.ts';
 import { emitSkipped, emitTriggered } from './attempt/call-events.ts';
 import type { CallRunner } from './call-runner.ts';
 import { CallTimer } from './attempt/call-timer.ts';
@@ -172,6 +172,11 @@ export class NodeRunner {
     else if (known !== undefined)
       this.#run(readyIf(true), session, decision.kind === 'run' ? decision.values : new Map());
     else if (decision.kind === 'skip') this.#skip(readyIf(false), session, decision);
+    else if (decision.disagreement !== undefined)
+      this.#onEnd(readyIf(true), {
+        outcome: failedCondition(node, decision.disagreement),
+        session,
+      });
     else {
       const ready = readyIf(true);
       const begin = (): void =>
@@ -495,6 +500,7 @@ function summaryOf(
     session.starts === undefined &&
     session.receipts === undefined &&
     session.watched === undefined &&
+    session.grounds === undefined &&
     reads.size > 0 &&
     commitsAfter === undefined;
   const isShort = causalContext.size + readRequirements.size <= KEYS_PER_TURN_MAX;

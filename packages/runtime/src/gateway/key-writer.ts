@@ -73,6 +73,8 @@ export interface KeyWrite {
   /** Makes a register's value expire, either this long after the write or at a given time. */
   readonly ttlMs?: number | undefined;
   readonly expiresAtMs?: number | undefined;
+  /** Starts no key trigger. Only for a write without an identity. */
+  readonly isLoad?: boolean | undefined;
 }
 
 export interface WrittenKey {
@@ -356,6 +358,7 @@ export class KeyWriter {
         keyspace: 'user',
         writes: [[key, sent]],
         ...conditionsOf(key, condition),
+        ...(write.isLoad === true && { isLoad: true }),
         trace: true,
       }),
     );

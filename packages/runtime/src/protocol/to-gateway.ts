@@ -84,6 +84,8 @@ const invoked = z.object({
   requestLog: z.string().optional(),
   /** The keys that a successful run passed to `cloud.watch`. They are not part of a stored answer. */
   watched: z.array(z.string()).readonly().optional(),
+  /** With `watched`: the session's `grounds`, by the keys' names within their space. */
+  grounds: z.map(z.string(), z.string().nullable()).optional(),
   /** Which limit was hit, if the failure is `overloaded`. With 0 attempts, the request never became a run. */
   refusal: z.enum(['queue', 'limit', 'instances']).optional(),
   /**

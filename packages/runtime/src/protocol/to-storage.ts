@@ -155,6 +155,8 @@ const storageMerge = z.object({
   invocation: z.string().optional(),
   depth,
   watch: ownWatch,
+  /** The writes load stored data, which is no event, so they start no key trigger. */
+  isLoad: z.literal(true).optional(),
   /** The id under which the writes were prepared, if they were. */
   commit: z.string().optional(),
   route,

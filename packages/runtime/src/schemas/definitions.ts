@@ -17,6 +17,7 @@ import {
   type FunctionSettings,
   mismatchRules,
   type OnFailure,
+  parameterTypes,
   type RunLimit,
 } from '@stormglass/core';
 import { migrateDefinition } from '@stormglass/migrations';
@@ -97,7 +98,9 @@ export const functionWithoutSpace = z.object({
   language: z.enum(['javascript', 'typescript', 'python']),
   source: z.string(),
   javascript: z.string(),
-  parameters: z.array(z.object({ name: z.string(), required: z.boolean() })),
+  parameters: z.array(
+    z.object({ name: z.string(), required: z.boolean(), type: z.enum(parameterTypes).optional() }),
+  ),
   cloudPosition: z.number().optional(),
   isHandler: z.literal(true).optional(),
   export: z.string().optional(),

@@ -1,7 +1,7 @@
 /**
  * The functions and DAGs of a scenario, as the registry takes them.
  */
-import type { FunctionDefinition } from '@stormglass/core';
+import type { DagEdge, FunctionDefinition } from '@stormglass/core';
 import type { ScenarioDag, ScenarioFunction } from './scenario.ts';
 
 const FUNCTION_TIMEOUT_MS = 10_000;
@@ -37,6 +37,18 @@ export const definitionOf = ({
   memoryMb: FUNCTION_MEMORY_MB,
 });
 
+/** Scenarios let any one edge be enough, which a DAG has to state. */
+function withStatedEdges(edges: ScenarioDag['edges']): DagEdge[] {
+  if (edges.every(({ when }) => when === undefined)) return [...edges];
+  return edges.map((edge) => {
+    const incoming = edges.filter(({ to }) => to === edge.to);
+    // For the only ordering edge beside required ones, `false` would mean that it is optional.
+    const ordering = incoming.filter((one) => one.parameter === undefined && one.required !== true);
+    const isOnlyOrder = edge.parameter === undefined && ordering.length === 1;
+    return incoming.length < 2 || isOnlyOrder ? edge : { required: false, ...edge };
+  });
+}
+
 export const dagOf = ({
   name,
   nodes,
@@ -48,7 +60,7 @@ export const dagOf = ({
 }: ScenarioDag) => ({
   name,
   nodes: [...nodes],
-  edges: [...edges],
+  edges: withStatedEdges(edges),
   ...(onFailure && { onFailure }),
   ...(limits && { limits: [...limits] }),
   ...(onMismatch && { onMismatch }),

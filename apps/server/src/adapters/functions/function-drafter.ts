@@ -15,13 +15,10 @@ import {
 } from '@stormglass/control';
 import {
   canonicalJson,
-  codeTextsOf,
   fail,
   formOf,
   type FunctionDefinition,
-  type FunctionWarning,
   hasOlderAdapter,
-  ineffectiveOfFunction,
   MAIN_SPACE,
   oneAtATime,
   type Result,
@@ -134,29 +131,21 @@ async function draftInPython(
   const { checkSyntax, checkImports, lock } = python.value;
   const before = saved?.language === 'python' ? saved : {};
   const { draftPython } = await import('@stormglass/functions/python-draft');
-  const drafted = await draftPython(name, body, {
-    checkSyntax,
-    checkImports,
-    lock: (sent) => lock(sent, before, mayInstall),
-  });
+  const drafted = await draftPython(
+    name,
+    body,
+    {
+      checkSyntax,
+      checkImports,
+      lock: (sent) => lock(sent, before, mayInstall),
+    },
+    saved?.language === 'python' ? formOf(saved) : undefined,
+  );
   if (!drafted.ok) return drafted;
   const detail = 'The server does not have this file yet, so a dry run cannot load the function.';
   const warnings = missing.value && [{ detail, file: missing.value.file }];
   return succeed(withWarnings(withNeeds(drafted.value, body.needs), warnings));
 }
-
-const SETS_ZONE = /\bprocess\.env(?:\.TZ|\[['"]TZ['"]\])\s*=(?!=)/u;
-
-/** The text may be a comment, so no deploy is refused for it. */
-const warningsOfZoneInCode = (draft: FunctionDraft): FunctionWarning[] =>
-  codeTextsOf(draft).some((text) => SETS_ZONE.test(text))
-    ? [
-        {
-          detail:
-            "Setting process.env.TZ has no effect: a function's time zone is UTC. Pass timeZone where a date is formatted.",
-        },
-      ]
-    : [];
 
 const savedFormOf = (saved: FunctionDefinition | undefined) =>
   saved && { form: formOf(saved), ports: saved.parameters.map(({ name }) => name) };
@@ -203,10 +192,7 @@ export function makeFunctionDrafter(deps: Dependencies): FunctionDrafter {
     if (!drafted.ok) return fail({ ...drafted.failure, function: name });
     return succeed({
       ...settingsOf(body),
-      ...withWarnings(drafted.value, [
-        ...ineffectiveOfFunction(body),
-        ...warningsOfZoneInCode(drafted.value),
-      ]),
+      ...drafted.value,
     });
   };
 }

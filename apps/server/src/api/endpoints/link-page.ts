@@ -169,7 +169,7 @@ function buttonsHtml({ declared, yesNo }: WaitAnswers): string | undefined {
 }
 
 function formHtml(answers: WaitAnswers): string {
-  const { asked, yesNo } = answers;
+  const { asked } = answers;
   const free = (...path: string[]): AskedValue => ({ path, kind: 'any', choices: [] });
   const hasNote = asked.some(({ path }) => (path[0] ?? NOTE_FIELD) === NOTE_FIELD);
   const others = [
@@ -179,11 +179,9 @@ function formHtml(answers: WaitAnswers): string {
   const own = buttonsHtml(answers);
   const fields = own === undefined ? (asked.length > 0 ? asked : [free()]) : others;
   const buttons = own ?? '<button class="go">Send</button>';
-  const late =
-    yesNo?.isTimeoutNo === true ? '<br>If nobody answers in time, that counts as No.' : '';
   return (
     `<form method="post">${fields.map(fieldHtml).join('')}<div class="buttons">${buttons}` +
-    `<p class="dim">The first answer counts, and cannot be changed.${late}</p></div></form>`
+    `<p class="dim">The first answer counts, and cannot be changed.</p></div></form>`
   );
 }
 

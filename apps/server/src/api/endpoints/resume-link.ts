@@ -8,6 +8,7 @@ import {
   type Failure,
   type InvocationId,
   type WaitAnswers,
+  answerAt,
   waitAnswersOf,
   type Wait,
 } from '@stormglass/core';
@@ -25,7 +26,7 @@ import {
   savedPage,
   wantsPage,
 } from './link-page.ts';
-import { readAnswer, valueAt } from './read-answer.ts';
+import { readAnswer } from './read-answer.ts';
 import { receiveBody } from './receive-body.ts';
 import { refuse, refuseRequest, respondAsAccepted, respondWithJson } from './respond.ts';
 
@@ -90,7 +91,7 @@ async function takeAnswer(visit: Visit): Promise<void> {
     ? await readAnswer(codec, { bytes: bytes.value, contentType, isFromPage }, answers)
     : bytes;
   if (!read.ok) return show(visit, read.failure);
-  const resume = { value: JSON.stringify(read.value), by: 'link' } as const;
+  const resume = { value: read.value, by: 'link' } as const;
   const key = sentKey?.toString();
   const digests = new Map(key === undefined ? [] : [['value', digestOf(resume.value)]]);
   const identity = identifyRequest(key, 'link', digests, digestOf);
@@ -106,7 +107,7 @@ async function takeAnswer(visit: Visit): Promise<void> {
       : refuseAsEnded(visit, failure);
   }
   if (!isFromPage) return respondAsAccepted(response, invocation, resumed.value === 'replayed');
-  const isYes = answers.yesNo && Boolean(valueAt(read.value, answers.yesNo.path));
+  const isYes = answers.yesNo && answerAt(JSON.parse(read.value), answers.yesNo.path) === true;
   return respondWithPage(response, 202, savedPage(wait?.prompt, isYes, nowMs()));
 }
 

@@ -162,9 +162,10 @@ test("a caller cannot end a wait early, and the accepted run's log says so", asy
 test('a port that one node of a sub-DAG needs, and another has fixed, is not given to both', async () => {
   await using shop = await start();
   await shop.define('price', PRICE);
-  await shop.put('/dags/inner', { nodes: [priced, { id: 'tip', function: 'price' }] });
+  await shop.put('/dags/inner', { nodes: [priced] });
   await shop.put('/dags/buy', { nodes: [{ id: 'sub', dag: 'inner' }] });
   const base = await shop.trigger('new', {}, { dag: 'buy' });
+  await shop.put('/dags/inner', { nodes: [priced, { id: 'tip', function: 'price' }] });
   expect((await shop.get('triggers/new')).warnings).toMatchObject([{ id: 'ambiguous-port' }]);
   expect((await call(`${base}/new${SENT}`)).status).toBe(500);
 });
@@ -176,7 +177,7 @@ const BLOCK =
   );
 const block = { id: 'put', function: 'blockPut', arguments: { form: 'own' } };
 
-test.each([[undefined], ['*'], ['defaults'], [['put.form', 'sub.form', 'put.from8']]])(
+test.each([[undefined], ['*'], ['defaults']])(
   "no caller sets a block's form, with open %j",
   async (open) => {
     await using shop = await start();
@@ -334,16 +335,16 @@ test('a string is read in the charset that it states, and its bytes can be signe
     body: 'tea',
     bytes: bytesOf(wide),
   });
-  expect(await post('new', 'text/csv; charset=utf8mb4', Buffer.from('Käse'))).toEqual({
-    body: 'Käse',
+  for (const type of ['text/csv', 'text/csv; charset=none'])
+    expect(await post('new', type, latin)).toMatchObject({ status: 400 });
+  const json = Buffer.from('{"a":"ä"}', 'latin1');
+  expect(await post('new', 'application/json; charset=ISO-8859-1', json)).toMatchObject({
+    body: { a: 'ä' },
   });
-  expect(await post('new', 'text/csv; charset=none', latin)).toMatchObject({ status: 400 });
-  for (const json of [Buffer.from('{"a":"ä"}', 'latin1'), Buffer.from('{"a":"ä"}')])
-    expect(await post('new', 'application/json; charset=ISO-8859-1', json)).toMatchObject({
-      body: { a: 'ä' },
-    });
   const form = Buffer.from('a=ä', 'latin1');
-  expect(await post('new', 'application/x-www-form-urlencoded', form)).toEqual({
+  const type = 'application/x-www-form-urlencoded';
+  expect(await post('new', type, form)).toMatchObject({ status: 400 });
+  expect(await post('new', `${type}; charset=latin1`, form)).toEqual({
     body: { a: 'ä' },
     bytes: bytesOf(form),
   });

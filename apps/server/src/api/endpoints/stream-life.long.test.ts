@@ -112,7 +112,7 @@ test('the signal of a web Request aborts at a hang-up, and no signal does withou
   expect((await call(`${base}/plain`)).json).toEqual([false, true]);
 });
 
-test('the code that feeds a stream may finish after its end, and cannot fail the run', async () => {
+test('the code that feeds a stream may finish after its end, and commits all of its work or none', async () => {
   await using server = await startStreams();
   const code = `(how, cloud) => {
     let isCancelled = false;
@@ -140,12 +140,12 @@ test('the code that feeds a stream may finish after its end, and cannot fail the
     const trace = await server.get(
       `invocations/${String(caller.headers['x-invocation-id'])}/trace`,
     );
-    const warnings = JSON.stringify(trace).match(/work is dropped|run does not fail/gu);
+    const warnings = JSON.stringify(trace).match(/run does not fail/gu);
     return [status, (await server.get(`keys/${how}`)).value, warnings];
   };
   expect(await run('close')).toEqual(['succeeded', 1, null]);
   expect(await run('cancel')).toEqual(['succeeded', 1, ['run does not fail']]);
-  expect(await run('stuck')).toEqual(['succeeded', 1, ['work is dropped']]);
+  expect(await run('stuck')).toEqual(['failed', undefined, null]);
 });
 
 test('with streamFetch, a fetched body of any type streams', async () => {
@@ -175,16 +175,19 @@ const WRITERS = {
   })`,
 };
 
-test.for(Object.entries(WRITERS))('%s streams from its first write', async ([, sourceWith]) => {
+test.for(Object.entries(WRITERS))('%s streams from its first write', async ([name, sourceWith]) => {
   await using server = await startStreams();
   const source = sourceWith(`out.write('one');
     const closed = new Promise((resolve) => out.on('close', () => resolve('closed')));
-    const answer = fetch('${server.mock.url}').then((response) => response.text());
+    const stop = new AbortController();
+    const answer = fetch('${server.mock.url}', { signal: stop.signal }).then((response) => response.text());
     const how = await Promise.race([closed, answer]);
+    stop.abort();
     if (how === 'fail') throw new Error('no');
     await cloud.put('how', how);
     out.end(how);`);
-  await server.put('/functions/f', { source, timeoutMs: 60_000 });
+  const form = name === 'Express' ? 'google' : undefined;
+  await server.put('/functions/f', { source, form, timeoutMs: 60_000 });
   const base = await server.trigger('f', STREAM);
   const caller = await openStream(`${base}/f`);
   expect([caller.status, await caller.until('one')]).toEqual([201, 'one']);

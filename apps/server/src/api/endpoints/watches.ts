@@ -13,6 +13,7 @@ import { refuse } from './respond.ts';
 import type { Route } from './route-table.ts';
 import { EVENT_STREAM_HEADERS } from './server-sent-events.ts';
 import { WatchConnection } from './watch-connection.ts';
+import { groundsListener } from './watch-grounds.ts';
 
 const CONNECTIONS_MAX = 10_000;
 
@@ -24,6 +25,7 @@ const MACHINE_FULL: Failure = {
 interface Watch {
   readonly invocation: string;
   readonly keys: readonly string[];
+  readonly grounds: ReadonlyMap<string, string | null>;
 }
 
 /** `undefined` unless the request's own run has called `cloud.watch`, and has ended without a result. */
@@ -33,7 +35,8 @@ export function watchOf(submission: Submission): Watch | undefined {
   if (answer.watched === undefined) return undefined;
   const results = outputOf(answer).output.join('');
   const hasResult = results !== '' && results !== 'null';
-  return hasResult ? undefined : { invocation: answer.invocation, keys: answer.watched };
+  const { invocation, watched: keys, grounds = new Map() } = answer;
+  return hasResult ? undefined : { invocation, keys, grounds };
 }
 
 /** The connections of one space, each with the check that its caller may still use the endpoint. */
@@ -73,7 +76,7 @@ export class Watches {
 
   open(services: TriggerServices, route: Route, response: ServerResponse, watch: Watch): void {
     if (response.headersSent || response.destroyed) return;
-    const { invocation, keys } = watch;
+    const { invocation, keys, grounds } = watch;
     response.setHeader('x-invocation-id', invocation);
     const refusal = this.#refusalOf(services);
     if (refusal !== undefined) {
@@ -90,11 +93,15 @@ export class Watches {
     const { connections, stopListening } = this.#watchesOf(services);
     const connection = new WatchConnection(response, this.#timers, () => {
       stopWatching();
+      stopChecking();
       this.#size -= 1;
       connections.delete(connection);
       if (connections.size === 0) stopListening();
     });
-    const stopWatching = services.cluster.gateway.watchKeys(keys, connection);
+    const { gateway } = services.cluster;
+    const stopWatching = gateway.watchKeys(keys, connection);
+    const listener = groundsListener(grounds, keys, () => connection.end());
+    const stopChecking = gateway.watchKeys([...grounds.keys()], listener);
     this.#size += 1;
     connections.set(connection, mayContinue);
   }

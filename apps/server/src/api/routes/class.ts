@@ -1,29 +1,16 @@
 /**
  * `/api/v1/class`: how to reach the class, its state over HTTP, its export, and its end.
  */
-import {
-  type ClassDetail,
-  classDetail,
-  classExport,
-  classPoll,
-  classPollBody,
-} from '@stormglass/contract';
+import { classDetail, classExport, classPoll, classPollBody } from '@stormglass/contract';
 import type { Classroom } from '../../class/classroom/classroom.ts';
-import type { Cluster } from '../../adapters/cluster/cluster.ts';
+import type { GuestCode } from '../../spaces/guest-code.ts';
 import { NO_CONTENT, privateJson } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { jsonChunks } from '../../http/json-chunks.ts';
 
 const common = { path: '/api/v1/class', tag: 'Class', problems: [] } as const;
 
-function noJailOf({ supervisor }: Cluster): ClassDetail['noJail'] {
-  // A worker that is starting has no process yet.
-  const started = supervisor.workers().filter(({ state }) => state !== 'starting');
-  if ([...started, ...supervisor.spares()].every(({ jailed }) => jailed)) return undefined;
-  return process.platform === 'linux' ? 'missing' : 'unsupported';
-}
-
-export function classRoutes(classroom: Classroom, cluster: Cluster): readonly Endpoint[] {
+export function classRoutes(classroom: Classroom, guestCode: GuestCode): readonly Endpoint[] {
   const { invitations, polls, reachability } = classroom;
   return [
     endpoint({
@@ -36,7 +23,8 @@ export function classRoutes(classroom: Classroom, cluster: Cluster): readonly En
         privateJson(200, {
           title: invitations.classTitle(),
           ...reachability.describe(headers),
-          noJail: noJailOf(cluster),
+          noJail: guestCode.noJail,
+          isGuestCodeRefused: guestCode.refusal() !== undefined || undefined,
         }),
     }),
     bodyEndpoint({

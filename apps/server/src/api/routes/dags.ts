@@ -4,6 +4,7 @@
 import { dagBody, dagDetail, type DagDetail, dagList, savedDag } from '@stormglass/contract';
 import {
   findDagWarnings,
+  refusalOfDeclarations,
   draftOf,
   emptyDag,
   etagOfDefinition,
@@ -70,7 +71,8 @@ export function refuseDag(problems: readonly DagProblem[]) {
   return refuse(problemFor(type, detail, { ...fields, problems: described }));
 }
 
-function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
+function putDag(context: ServerContext, resource: Resource<Dag>): Endpoint {
+  const { catalog } = context;
   return bodyEndpoint({
     method: 'PUT',
     tokenNeeds: 'deploy',
@@ -99,6 +101,7 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       'duplicate-node',
       'parameter-bound-twice',
       'invalid-condition',
+      'ineffective-declaration',
       'missing-argument',
       'version-conflict',
       'unavailable',
@@ -119,6 +122,8 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
       if (draft.nodes.length === 0) return refuseFailure(emptyDag);
       const refused = refuseDag(catalog.problemsOf(draft));
       if (refused !== undefined) return refused;
+      const ineffective = await refusalOfDeclarations(turns, context, { dags: [draft] });
+      if (ineffective !== undefined) return refuseFailure(ineffective);
       const saved = await catalog.putDag(draft, precondition, {
         restores: body.etag,
         actor: actorOf(input.caller),
@@ -129,7 +134,6 @@ function putDag({ catalog }: ServerContext, resource: Resource<Dag>): Endpoint {
         saved: [definition],
         present: catalog.dags.all(),
         functionOf: catalog.functions.named,
-        callers: catalog.functions.all(),
       });
       const lines = warnings.map(({ dag, detail }) =>
         dag === name ? detail : `In the DAG ${dag}: ${detail}`,

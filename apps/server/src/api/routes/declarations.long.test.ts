@@ -33,7 +33,7 @@ const index = (prefix: string, field: string) => ({
   indexes: [{ name: 'i', prefix, fields: [field] }],
 });
 
-test('each declaration that can never take effect is a warning, and stops the whole deploy', async () => {
+test('each declaration that can never take effect stops a deploy, an import and a PUT', async () => {
   await using space = await start();
   const cases: [string, Record<string, object[]>][] = [
     ['unreadable-path', index('order:', '-at')],
@@ -46,6 +46,10 @@ test('each declaration that can never take effect is a warning, and stops the wh
     [
       'invalid-condition',
       { dags: [flow({ retry: { maxRetries: 1, when: 'error.status == 500' } })] },
+    ],
+    [
+      'invalid-condition',
+      { dags: [flow({ retry: { maxRetries: 1, when: "error.type == 'TypeError'" } })] },
     ],
     ['pattern-as-prefix', index('order:*', 'at')],
     ['pattern-as-prefix', trigger({ key: { prefix: 'order:*' } })],
@@ -77,7 +81,7 @@ test('each declaration that can never take effect is a warning, and stops the wh
       stormglass: 2,
       ...lists,
     });
-    expect(JSON.stringify(preview), id).toMatch(new RegExp(`"created".*"id":"${id}"`, 'u'));
+    expect(preview.detail, id).toContain(`[${id}]`);
   }
   expect(await space.ask('GET', 'bundle')).toEqual({
     stormglass: 2,
@@ -86,11 +90,13 @@ test('each declaration that can never take effect is a warning, and stops the wh
     triggers: [],
     secrets: [],
   });
-  const put = await space.ask('PUT', 'functions/work', {
-    source: work.source,
-    env: { TZ: 'CET' },
-  });
-  expect(put.warnings).toMatchObject([{ id: 'ignored-time-zone' }]);
+  for (const [id, own] of cases) {
+    const answers = [];
+    for (const [list, all] of Object.entries({ functions: [work], ...own }))
+      for (const { name, ...body } of all)
+        answers.push(await space.ask('PUT', `${list}/${name}`, body));
+    expect(answers.at(-1).detail, id).toContain(`[${id}]`);
+  }
 });
 
 test('what may still take effect is only a warning', async () => {

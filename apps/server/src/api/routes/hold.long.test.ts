@@ -126,7 +126,7 @@ test('[FETCH11] a dry run that holds answers from a mock or a recording, or stop
     `(cloud) => { void fetch('${service.url}/pay', { method: 'POST' }); return cloud.send('w9/e1#other.1.n', 1) }`,
   );
   const hasty = await send('POST', 'functions/hasty/invocations?dryRun=hold', {});
-  expect(hasty).toHaveProperty('session');
+  expect(hasty).toMatchObject({ type: 'request-held' });
   expect(await effectsOf(hasty)).toEqual([]);
   expect(posts()).toBe(1);
 

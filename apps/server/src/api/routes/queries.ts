@@ -11,7 +11,13 @@ import {
   queryCount,
   queryPage,
 } from '@stormglass/contract';
-import { invalidName, maskLinks, warningsOfIndex } from '@stormglass/control';
+import {
+  refusalOfDeclarations,
+  invalidName,
+  maskLinks,
+  warningsOfIndex,
+} from '@stormglass/control';
+import { turns } from '@stormglass/node';
 import {
   type DeclarationWarning,
   indexNotFound,
@@ -122,12 +128,14 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
       200: { description: 'The index already existed.', schema: indexDetail },
       201: { description: 'The new index.', schema: indexDetail },
     },
-    problems: ['invalid-name', 'name-taken', 'unavailable'],
+    problems: ['invalid-name', 'name-taken', 'ineffective-declaration', 'unavailable'],
     handle: async ({ param }, { prefix, fields }) => {
       const { cluster } = context;
       const name = param('name');
       if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
       const index = { name, prefix, fields };
+      const refusal = await refusalOfDeclarations(turns, context, { indexes: [index] });
+      if (refusal !== undefined) return refuseFailure(refusal);
       const stored = (await cluster.gateway.indexes.list()).find((one) => one.name === name);
       const created = await cluster.gateway.indexes.create([index]);
       if (!created.ok) return refuseFailure(created.failure);

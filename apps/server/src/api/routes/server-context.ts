@@ -1,6 +1,7 @@
 /**
  * The services that routes use: those of the whole server, and those of one space.
  */
+import type { GuestCode } from '../../spaces/guest-code.ts';
 import type { SignIns } from '../../access/sign-ins.ts';
 import type { ClassHooks } from '../../class/classroom/class-hooks.ts';
 import type { LectureStore } from '../../class/lessons/lecture-store.ts';
@@ -15,6 +16,7 @@ export interface ServerContext extends SpaceServices {
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
   readonly spaces: ServerSpaces;
+  readonly guestCode: GuestCode;
   readonly signIns: SignIns;
   readonly classHooks: ClassHooks;
   readonly lessons: LessonStore;

@@ -2,7 +2,13 @@
  * `/api/v1/triggers`: HTTP endpoints and schedules.
  */
 import { triggerBody, triggerDetail, triggerList } from '@stormglass/contract';
-import { isRecord, mapInSlices, type Trigger, triggerNotFound } from '@stormglass/control';
+import {
+  refusalOfDeclarations,
+  isRecord,
+  mapInSlices,
+  type Trigger,
+  triggerNotFound,
+} from '@stormglass/control';
 import type { Failure } from '@stormglass/core';
 import { migrateBody } from '@stormglass/migrations';
 import { turns } from '@stormglass/node';
@@ -85,12 +91,21 @@ const putTrigger = (context: ServerContext): Endpoint =>
       'unknown-parameter',
       'parameter-bound-twice',
       'route-taken',
+      'ineffective-declaration',
       'version-conflict',
       'unavailable',
     ],
     handle: async (input, body) => {
       const name = input.param('name');
       const named = { ...body, name, arguments: argumentsIn(input.rawBody) };
+      // A stored trigger can always be switched off.
+      const isStopped = body.enabled === false && context.triggers.get(name) !== undefined;
+      const refusal =
+        (await context.triggers.check([named])) ??
+        (isStopped
+          ? undefined
+          : await refusalOfDeclarations(turns, context, { triggers: [named] }));
+      if (refusal !== undefined) return refuseWrite(context, input, refusal);
       const saved = await context.triggers.put(named, preconditionOf(input));
       if (!saved.ok) return refuseWrite(context, input, saved.failure);
       const { trigger, created } = saved.value;

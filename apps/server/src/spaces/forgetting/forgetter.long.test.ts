@@ -213,6 +213,17 @@ test.each([
   expect(await json('GET', 'keys/paid:user:bob')).toMatchObject({ value: true });
 });
 
+test('with a shared starter, nothing changes until the caller has chosen', async () => {
+  await using app = await makeTestApp({ history: await historyOf() });
+  const { json, listed } = await billingOf(app);
+  expect(await json('POST', 'forget', { keys: ['user:ann'] })).toMatchObject({
+    status: 400,
+    detail: expect.stringContaining('--own'),
+  });
+  expect(await listed()).toHaveLength(6);
+  expect(await json('GET', 'keys/user:ann')).toHaveProperty('value');
+});
+
 test('her own failed run goes, since its starter works for nobody else', async () => {
   await using app = await makeTestApp({ history: await historyOf() });
   const { json, run, listed } = await shopOf(app);

@@ -9,6 +9,7 @@ import type { EventRecord, ForgetBody, Forgotten } from '@stormglass/contract';
 import { type ForgetIntent, RECORDS, recordOf, type SpaceControl } from '@stormglass/control';
 import {
   fail,
+  type Failure,
   hasValue,
   type InvocationId,
   type Key,
@@ -87,6 +88,14 @@ const keptText = (count: number): string =>
   `${count.toLocaleString('en')} linked ${count === 1 ? 'run stays' : 'runs stay'}, and may have the person's data. ` +
   'The field "kept" has the ids, by which you can forget them.';
 
+const unchosen = (groups: NonNullable<Forgotten['gone']>): Failure => ({
+  type: 'invalid-request',
+  detail:
+    "Some runs were only started by the same run as the person's, and may be other people's work: " +
+    `${groups.map(({ name, count }) => `${count.toLocaleString('en')} of ${name}`).join(', ')}. Nothing has ` +
+    'changed. Keep them with --own ("own": true), or forget them too with --all ("own": false).',
+});
+
 function* inParts<T>(items: readonly T[], size: number): Generator<readonly T[]> {
   for (let at = 0; at < items.length; at += size) yield items.slice(at, at + size);
 }
@@ -103,9 +112,14 @@ export class Forgetter {
 
   /** After a failure, some may be forgotten. A repeat finishes the work. */
   async forget(body: ForgetBody): Promise<Result<Forgotten>> {
-    return this.#inTurn(() => this.#forget(body)).then(succeed, (error: unknown) =>
-      fail(failureOfRefusal(error)),
-    );
+    return this.#inTurn(async (): Promise<Result<Forgotten>> => {
+      const mustAsk = body.own === undefined && body.dryRun !== true;
+      const { gone = [] } = mustAsk ? await this.#forget({ ...body, dryRun: true }) : {};
+      const shared = gone.filter(({ reason }) => reason === 'shared-starter');
+      if (shared.length > 0) return fail(unchosen(shared));
+      // A starter may become shared between the two searches.
+      return succeed(await this.#forget(mustAsk ? { ...body, own: true } : body));
+    }).catch((error: unknown) => fail(failureOfRefusal(error)));
   }
 
   /** Finishes a forgetting that a crash has interrupted. Rejects with a `StoreRefusal`. */

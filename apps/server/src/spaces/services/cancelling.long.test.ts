@@ -207,58 +207,26 @@ test('neither a synchronous call nor a run that has committed is retried', async
   });
 });
 
-test('[LIM5] saving warns of limits and handlers that a node does not use', async () => {
-  const { define, put } = await startBusyShop();
-  const onFailure = { function: 'alert' };
-  await define('alert', '() => 1');
-  await define('sms', '(to) => 1', { limits: [{ key: 'to[0]', concurrent: 1 }], onFailure });
-  await put('dags/inner', WAITS);
-  const nodes = [
-    { id: 'text', function: 'sms' },
-    { id: 'sub', dag: 'inner' },
-  ];
-  const warningsOf = async (path: string, body: object) =>
-    (await put(path, body)).warning.split('\n');
-  const [ofLimits, ofHandler] = ['limits of the function sms', 'handler of the function sms'];
-  expect(await warningsOf('dags/outer', { nodes, edges: [], onFailure })).toEqual([
-    expect.stringContaining(ofLimits),
-  ]);
-  expect(await warningsOf('dags/outer', { nodes, edges: [] })).toEqual(
-    [ofLimits, ofHandler].map((text) => expect.stringContaining(text)),
-  );
-  expect(await warningsOf('dags/inner', { ...WAITS, onFailure })).toEqual([
-    expect.stringContaining('In the DAG outer: The onFailure handler of the DAG inner'),
-  ]);
-});
-
-test('[LIM5] saving a limit warns of the nodes and callers that are there already, and so does a caller', async () => {
+test('[LIM5] saving refuses limits and handlers that a node or a callee does not use', async () => {
   const { define, put, send } = await startBusyShop();
-  const limits = [{ concurrent: 1 }];
-  const detailsOf = ({ warnings = [] }) => warnings.map(({ detail }) => detail);
-  const caller = () => define('caller', "(cloud) => cloud.invoke('sms', {})");
-  await define('sms', '() => 1');
-  await put('dags/d', { nodes: [{ id: 'text', function: 'sms' }], edges: [] });
-  expect(detailsOf(await caller())).toEqual([]);
-  const ofCall = expect.stringContaining('do not apply when caller calls it');
-  const both = [expect.stringMatching(/^In the DAG d: The limits of the function sms/u), ofCall];
-  expect(detailsOf(await define('sms', '() => 1', { limits }))).toEqual(both);
-  expect(detailsOf(await caller())).toEqual([ofCall]);
-  const functions = [{ name: 'sms', source: 'export default () => 2', limits }];
-  const deployed = await send('POST', 'bundles', {
-    stormglass: 1,
-    functions,
-    onConflict: 'replace',
-  });
-  expect(detailsOf(deployed)).toEqual(both);
-});
-
-test('a handler whose condition names what no error has is saved with a warning', async () => {
-  const { define, put } = await startBusyShop();
+  const refusalOf = async (path: string, body: object) => (await send('PUT', path, body)).detail;
+  const [limits, onFailure] = [[{ concurrent: 1 }], { function: 'alert' }];
+  const sms = { source: 'export default () => 1', limits, onFailure };
+  const caller = { source: "export default (cloud) => cloud.invoke('sms', {})" };
+  const dag = { nodes: [{ id: 'text', function: 'sms' }] };
   await define('alert', '() => 1');
-  const onFailure = { function: 'alert', when: "error.status == 503 || error.name == 'Busy'" };
-  const detail = expect.stringContaining('Errors have no `status`');
-  expect(await define('f', '() => 1', { onFailure })).toMatchObject({ warnings: [{ detail }] });
-  expect(await put('dags/d', { ...WAITS, onFailure })).toMatchObject({ warning: detail });
+  await put('functions/sms', sms);
+  expect(await refusalOf('dags/d', dag)).toMatch(/limits of the function sms[^]*handler of the/u);
+  expect(await refusalOf('dags/d', { ...dag, onFailure })).not.toContain('handler of the');
+  expect(await refusalOf('functions/caller', caller)).toContain('when caller calls it');
+  await define('sms', '() => 1');
+  await put('dags/d', dag);
+  expect(await refusalOf('functions/sms', sms)).toContain('the node text of the DAG d');
+  const bundle = { stormglass: 2, functions: [{ name: 'sms', ...sms }], onConflict: 'replace' };
+  expect(await send('POST', 'bundles', bundle)).toMatchObject({ type: 'ineffective-declaration' });
+  await put('triggers/sms', { function: 'sms', schedule: { cron: '@yearly' } });
+  await put('functions/sms', sms);
+  await put('functions/caller', caller);
 });
 
 test('[LIM4] a run without a value at the key of a limit is told so', async () => {

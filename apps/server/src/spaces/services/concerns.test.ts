@@ -19,10 +19,10 @@ async function start() {
   await define('old', "async (failure) => { await post('old') }");
   await put('triggers/page', { function: 'page', failure: {} });
   await put('triggers/old', { function: 'old', failure: { status: 'failed' } });
-  await put(
-    'dags/order',
-    chain(wait('paid', { timeoutMs: 1_000, answer: 'yes-no' }), wait('sent')),
-  );
+  await put('dags/order', {
+    nodes: [wait('paid', { timeoutMs: 1_000, answer: 'yes-no' }), wait('sent')],
+    edges: [{ from: 'paid', to: 'sent', when: 'result.ok' }],
+  });
   return {
     ...shop,
     hook: async (id: string, at: string, value?: unknown): Promise<string> =>

@@ -146,8 +146,8 @@ test('a timeout takes its edge and no other, also in a sub-DAG, a loop, a dry ru
     ['late', null],
   ]);
   const resumed = await begin(dagOf({ wait: {} }, BRANCHES));
-  await resume(resumed);
-  expect(await sinksOf(resumed)).toEqual([['no', null]]);
+  await resume(resumed, { ok: false });
+  expect(await sinksOf(resumed)).toEqual([['no', { ok: false }]]);
 });
 
 test('a timeout still decides the edges of a node that runs after a later wait', async () => {
@@ -179,10 +179,8 @@ test('without that edge the wait fails with timeout, and a retry asks again', as
   expect(await sinksOf(retry)).toEqual([['yes', { ok: true, question: QUESTION }]]);
 });
 
-test('saving warns of a timeout that passes for an answer, and refuses an invalid answer', async () => {
+test('saving refuses an invalid answer', async () => {
   const { send } = await start();
-  const guessed = await send('PUT', 'dags/d', dagOf({ wait: {} }, { pay: '!result.rejected' }));
-  expect(guessed.warning).toContain('If nobody answers ask');
   for (const answer of ['yes', [], ['a', 'a'], ['']])
     expect((await send('PUT', 'dags/d', dagOf({ wait: { answer } }, {}))).detail).toContain(
       'answer',

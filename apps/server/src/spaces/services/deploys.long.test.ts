@@ -93,7 +93,6 @@ test('prune keeps what a function starts', async () => {
   const hook = { name: 'hook', source: 'export default (cloud) => cloud.start("worker")' };
   await deploy({
     functions: [hook, { name: 'worker', source: 'export default () => 1' }],
-    deploy: false,
   });
   expect(await deploy({ functions: [hook], prune: true })).toMatchObject({
     type: 'function-in-use',
@@ -160,7 +159,7 @@ const GONE = ['functions/old', 'dags/inner', 'dags/outer', 'triggers/order'];
 test('a prune deletes what the bundle lacks, and a rollback after a restart brings it back', async () => {
   await using app = await makeTestApp();
   const first = apiOf(app);
-  await first.deploy({ ...FIRST, deploy: false });
+  await first.deploy(FIRST);
   await first.json('POST', 'api-keys', { name: 'shop', triggers: ['order'], functions: ['old'] });
   const before = await first.state();
   const { triggers, data } = FIRST;
@@ -199,10 +198,16 @@ test('a prune and a rollback keep to their project', async () => {
   await using app = await makeTestApp();
   const { json, deploy, rollBack } = apiOf(app);
   const nodes = [{ id: 'n', wait: {} }];
-  const as = (project: string | undefined, values: Record<string, number>, prune = false) =>
+  const as = (
+    project: string | undefined,
+    values: Record<string, number>,
+    prune = false,
+    takeOver = false,
+  ) =>
     deploy({
       project,
       prune,
+      takeOver,
       dags: Object.entries(values).map(([name, n]) => ({ name, nodes, timeoutMs: n })),
     });
   const valueOf = async (name: string) => (await json('GET', `dags/${name}`)).timeoutMs;
@@ -212,10 +217,10 @@ test('a prune and a rollback keep to their project', async () => {
   expect(await as('shop', { cart: 2, pay: 1 })).toMatchObject({ updated: [] });
   await json('PATCH', 'dags/pay', { name: 'charge' });
   await json('PUT', 'dags/loose', { nodes });
-  expect(await as('blog', { post: 1, old: 1 })).toMatchObject({ stale: ['dags/loose'] });
+  expect(await as('blog', { post: 1, old: 1 })).not.toHaveProperty('stale');
   expect(await rollBack('?project=blog')).toMatchObject({ type: 'version-not-found' });
   expect(await as('blog', { post: 2 }, true)).toMatchObject({
-    deleted: ['dags/loose', 'dags/old'],
+    deleted: ['dags/old'],
   });
   expect(await as(undefined, { cart: 2 }, true)).not.toHaveProperty('deleted');
   expect(await rollBack('?project=')).toMatchObject({ type: 'version-not-found' });
@@ -223,7 +228,8 @@ test('a prune and a rollback keep to their project', async () => {
   expect([await valueOf('cart'), await valueOf('post')]).toEqual([1, 2]);
 
   await as('shop', { cart: 3, charge: 3 });
-  expect(await as('blog', { post: 2, cart: 4 })).toMatchObject({
+  expect(await as('blog', { post: 2, cart: 4 })).toMatchObject({ type: 'names-taken' });
+  expect(await as('blog', { post: 2, cart: 4 }, false, true)).toMatchObject({
     takenOver: [{ name: 'dags/cart', project: 'shop' }],
   });
   expect(await rollBack('?project=shop')).toMatchObject({
@@ -231,9 +237,9 @@ test('a prune and a rollback keep to their project', async () => {
     kept: ['dags/cart'],
   });
   expect(await rollBack()).toMatchObject({ project: 'blog', updated: ['dags/cart'] });
-  expect(await rollBack()).toMatchObject({ created: ['dags/old', 'dags/loose'] });
+  expect(await rollBack()).toMatchObject({ created: ['dags/old'] });
   expect(await as('shop', {})).toMatchObject({
-    stale: ['dags/cart', 'dags/charge', 'dags/loose', 'dags/pay'],
+    stale: ['dags/cart', 'dags/charge'],
   });
 });
 
@@ -277,7 +283,6 @@ test('a prune spares what a function invokes, and a deploy counts the runs that 
   await deploy({
     functions: [helper(1), after, remind('who, note = ""'), later],
     dags,
-    deploy: false,
   });
   await json('POST', 'dags/order/invocations', {});
   for (const values of [{ who: 1 }, { who: 1, note: 1 }, { who: 'long'.repeat(1_000) }])
@@ -307,11 +312,11 @@ test('a prune spares what a function invokes, and a deploy counts the runs that 
 
 test.each([
   ['a full disk', 'functions/old'],
-  ['a full disk', 'deploy/0000000001'],
-  ['a crash', 'deploy/0000000001'],
+  ['a full disk', 'deploy/0000000002'],
+  ['a crash', 'deploy/0000000002'],
 ])('a prune that %s ends at %s is undone', async (fault, step) => {
   await using app = await makeTestApp();
-  await apiOf(app).deploy({ ...FIRST, deploy: false });
+  await apiOf(app).deploy(FIRST);
   const before = await apiOf(app).state();
   const store = step.startsWith('deploy') ? app.cluster.ownStore : app.cluster.nodeStore;
   const save = store.save.bind(store);

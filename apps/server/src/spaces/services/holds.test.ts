@@ -17,6 +17,9 @@ const ORDER = {
 async function start(settings: object = {}) {
   const shop = await startShop();
   await shop.define('mail', 'async (to) => { await post(to) }', settings);
+  // A node's function may have limits only if it also has runs of its own.
+  const yearly = { function: 'mail', schedule: { at: '2070-01-01T00:00Z' }, arguments: { to: '' } };
+  if ('limits' in settings) await shop.put('triggers/yearly', yearly);
   await shop.put('dags/order', ORDER);
   return shop;
 }

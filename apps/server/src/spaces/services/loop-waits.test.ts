@@ -16,7 +16,7 @@ const CHAT = {
   nodes: [
     { id: 'open', function: 'open' },
     { id: 'go', wait: { timeoutMs: 60_000 } },
-    { id: 'r', dag: 'round', repeat: { while: "result != 'bye'", max: 200 } },
+    { id: 'r', dag: 'round', repeat: { while: "result !== 'bye'", max: 200 } },
   ],
   edges: [
     { from: 'open', to: 'go' },

@@ -163,7 +163,12 @@ test('a new node behind the wait runs, and a node that has committed may go', as
     'dags/order',
     changed(
       [{ ...PAY, arguments: { x: 'b' } }, REVIEW, NEW, SHIP],
-      [TO_REVIEW, ORDER_TO_SHIP, { from: 'review', to: 'check' }, { from: 'check', to: 'ship' }],
+      [
+        TO_REVIEW,
+        ORDER_TO_SHIP,
+        { ...TO_SHIP, to: 'check' },
+        { from: 'check', to: 'ship', required: true },
+      ],
     ),
   );
   expect(await move({ renamed: { take: null } })).toMatchObject({ moved: [id] });
@@ -174,7 +179,8 @@ test('a new node behind the wait runs, and a node that has committed may go', as
 test('a result that one move has done without is still missed by the next', async () => {
   const { order, put, move } = await start();
   const id = await order();
-  await put('dags/order', added(undefined, { from: 'take', to: 'ship' }));
+  const edges = [...ORDER.edges, { from: 'take', to: 'ship' }];
+  await put('dags/order', changed(ORDER.nodes, edges.with(3, { ...TO_SHIP, required: true })));
   expect(await move()).toMatchObject({ moved: [id] });
   await put(
     'dags/order',
@@ -185,7 +191,11 @@ test('a result that one move has done without is still missed by the next', asyn
 
 test('an early resume follows its wait, and no other wait may take the old path', async () => {
   const LATER = { id: 'later', wait: {} };
-  const dag = added(LATER, { from: 'review', to: 'later' }, { from: 'later', to: 'ship' });
+  const dag = added(
+    LATER,
+    { ...TO_SHIP, to: 'later' },
+    { from: 'later', to: 'ship', required: true },
+  );
   const { order, put, move, resume, find } = await start(dag);
   const id = await order();
   await resume(id, 'later');

@@ -89,11 +89,11 @@ test('what runs in the folder runs on the server', { timeout: 240_000 }, async (
     null,
   ];
 
-  expect((await command('deploy', '--env', 'live')).stdout).toMatch(
+  expect((await command('deploy', '--env', 'live', '--take-over')).stdout).toMatch(
     /^created +functions\/f +mid@1\.0\.0\n$/u,
   );
   expect(await resultOf()).toEqual(expected);
-  await expect(command('deploy', '--env', 'broken')).rejects.toMatchObject({
+  await expect(command('deploy', '--env', 'broken', '--take-over')).rejects.toMatchObject({
     code: 1,
     stderr: expect.stringMatching(/^functions\/f\.ts:1:\d+: .*No mode/u),
   });
@@ -109,7 +109,7 @@ test('what runs in the folder runs on the server', { timeout: 240_000 }, async (
   expect(registry.requests.filter((path) => path.startsWith('co'))).toEqual([]);
 
   await run('npm', ['update', '--package-lock-only', '--no-audit'], { cwd: folder });
-  await command('deploy', '--env', 'live');
+  await command('deploy', '--env', 'live', '--take-over');
   expect(await resultOf()).toEqual(expected.with(0, '1.9.0 1.0.0'));
   await command('export', '../copy', '--url', url);
   expect((await command('deploy', '../copy', '--url', url)).stdout).toMatch(/^unchanged/u);

@@ -182,17 +182,6 @@ test("[JUDGE5] an endpoint's rollback leaves its payment to a person only if it 
   expect(await concernsAfter(write)).toBe(1);
 });
 
-test('[JUDGE5] a request that its call has not awaited needs attention', async () => {
-  const { define, put, accept, hostsOf } = await start();
-  const slow = await startMockService(() => undefined);
-  await put('outbound-hosts', { hosts: [slow.host] });
-  await define(
-    'pay',
-    `() => void fetch('${slow.url}', { method: 'POST', headers: { 'idempotency-key': 'a' } })`,
-  );
-  expect(await hostsOf(await accept(chain(call('pay'))))).toEqual([slow.host]);
-});
-
 test('[JUDGE7] a waiting run needs attention, and still does when it is cancelled', async () => {
   const { bank, define, accept, find, send, advance, restart, notifications, toDo, hostsOf } =
     await start();

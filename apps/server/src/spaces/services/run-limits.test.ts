@@ -56,6 +56,7 @@ test('[LIM1] a limit that cannot work is not saved', async () => {
     oneAtATime,
   ];
   expect(await send('PUT', 'functions/f', { source, limits })).toMatchObject({ code: 201 });
+  await send('PUT', 'functions/f', { source });
   const nodes = ['take', 'ship'].map((id) => ({ id, function: 'f' }));
   const edges = [{ from: 'take', to: 'ship', parameter: 'order' }];
   const putDag = (key: string) =>

@@ -108,7 +108,7 @@ test('a function names its calls too, and a path has to begin with a port', asyn
     detail: expect.stringContaining('orders has: take.order'),
   });
   expect(await send('PUT', 'dags/orders', { ...ORDERS, runName: 'take.order.a[' })).toMatchObject({
-    warning: expect.stringContaining('brackets hold a position'),
+    detail: expect.stringContaining('brackets hold a position'),
   });
 });
 
@@ -270,19 +270,16 @@ test('a draft has a name and no address', async () => {
   expect(await pay(1)).toMatchObject({ code: 404 });
 });
 
-test('a misspelt error type gets a warning with the nearest type, and fails no deploy', async () => {
+test('a misspelt error type is refused with the nearest type', async () => {
   const { send, put } = await start();
   const onFailure = { function: 'undo', when: "error.type == 'canceled'" };
   await put('functions/undo', { source: 'export default () => 1' });
-  const warning = { id: 'invalid-condition', detail: expect.stringContaining("'cancelled'?") };
+  const refusal = { code: 400, detail: expect.stringContaining("'cancelled'?") };
   const source = 'export default () => 1';
-  expect(await put('functions/one', { source, onFailure })).toMatchObject({ warnings: [warning] });
+  expect(await send('PUT', 'functions/one', { source, onFailure })).toMatchObject(refusal);
   const dags = [{ ...ORDERS, name: 'orders', onFailure }];
   const bundle = { stormglass: 1, deploy: true, onConflict: 'replace', dags };
-  expect(await send('POST', 'bundles', bundle)).toMatchObject({
-    code: 200,
-    dagWarnings: expect.arrayContaining([expect.objectContaining(warning)]),
-  });
+  expect(await send('POST', 'bundles', bundle)).toMatchObject(refusal);
   const right = { ...onFailure, when: "error.type == 'cancelled' || error.code == 'canceled'" };
   expect(await put('functions/one', { source, onFailure: right })).not.toHaveProperty('warnings');
 });

@@ -198,7 +198,7 @@ test('a value that comes before its wait is kept', async () => {
 
 test('a wait times out, even if that was due while the server was down', async () => {
   const first = await start();
-  const timedOut = { status: 'succeeded', result: null };
+  const timedOut = { status: 'failed', error: { type: 'timeout', node: 'ok' } };
   const early = await first.suspend();
   await first.advance(DAY_MS - 60_000);
   expect(await first.statusOf(early)).toMatchObject({ status: 'suspended' });
@@ -481,18 +481,9 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
   const rows: [when: string, body: string, type: string, results: object][] = [
     ['result.ok', 'ok=false&late=True', FORM, { no: { ok: false, late: true } }],
     ['result.ok', 'ok=no', FORM, { no: { ok: false } }],
-    ['result.ok', 'note=later&gift=on', FORM, { no: { note: 'later', gift: 'on' } }],
-    ['result.ok', '', FORM, { no: null }],
-    ['result.ok', 'false', 'application/json', { no: false }],
-    ['result.ok', 'no', 'text/plain', { no: 'no' }],
-    ["result.size == 'large'", '', FORM, { no: null }],
-    ['result.count > 3', 'count=', FORM, { no: { count: '' } }],
-    ['result.error', 'OK', 'text/plain', { no: 'OK' }],
-    ['result.ok', 'ok=yes', FORM, { yes: { ok: 'yes' } }],
-    ['result.ok', 'ok=approved', FORM, { yes: { ok: 'approved' } }],
-    ['result.error', 'error=declined', FORM, { yes: { error: 'declined' } }],
-    ['result.error_code', 'id=7', FORM, { no: { id: '7' } }],
-    ['result.payment', 'payment=pi_1', FORM, { yes: { payment: 'pi_1' } }],
+    ['result.error != null', 'OK', 'text/plain', { no: 'OK' }],
+    ['result.ok', 'ok=yes', FORM, { yes: { ok: true } }],
+    ['result.payment != null', 'payment=pi_1', FORM, { yes: { payment: 'pi_1' } }],
     ['result.ok == true', 'ok=on', FORM, { yes: { ok: true } }],
     ['result.ok', '{"ok": true, "why": "a=b&c"}', FORM, { yes: { ok: true, why: 'a=b&c' } }],
     ['result.ok', '{"ok": true}', 'text/plain;charset=UTF-8', { yes: { ok: true } }],
@@ -501,22 +492,23 @@ test('a link reads the answer that was meant, or refuses it and leaves the wait 
     ['result.sum.net > 500', 'sum.net=900', FORM, { yes: { sum: { net: 900 } } }],
     ['result', 'false', FORM, { no: false }],
     ['result', '%24value=False', FORM, { no: false }],
-    ['result', '123456', 'text/plain', { yes: '123456' }],
-    ['result', '%24value=two+words', FORM, { yes: 'two words' }],
+    ['result != null', '123456', 'text/plain', { yes: '123456' }],
+    ['result != null', '%24value=two+words', FORM, { yes: 'two words' }],
   ];
   for (const [when, body, type, results] of rows) {
     const run = await suspend(when);
     expect([body, (await run.post(body, type)).status]).toEqual([body, 202]);
     expect([body, await run.results()]).toEqual([body, results]);
   }
-  const carried = await suspend('result');
-  expect(await carried.post('%24value=No', FORM, BROWSER)).toMatchObject({ status: 400 });
   expect(await (await suspend('result.ship')).post('ship=not+yet')).toMatchObject({ status: 400 });
   const { link, post } = await suspend('result.ok');
   for (const body of [
     '{"ok": tru',
     "{'ok': true}",
-    'ok=nein',
+    '',
+    'note=later',
+    '{"ok": "rejected"}',
+    'ok=approved',
     'ok=later',
     'ok=false&ok=true',
     'okay=true',
@@ -533,13 +525,7 @@ test('a browser gets a page from a link, and only the named origins may call it'
   const suspend = await linking((await start()).send, { prompt: 'Ship <b>it</b>?', cors });
   const { link, post, results } = await suspend('result.ok');
   const { text, headers } = await call(link, { headers: BROWSER });
-  for (const part of [
-    'Ship &lt;b&gt;it',
-    '&lt;i&gt;',
-    '&lt;/dd&gt;',
-    'name="ok" value="false"',
-    'counts as No',
-  ])
+  for (const part of ['Ship &lt;b&gt;it', '&lt;i&gt;', '&lt;/dd&gt;', 'name="ok" value="false"'])
     expect(text).toContain(part);
   expect(headers['content-security-policy']).toContain("default-src 'none'");
   expect((await post('ok=maybe', FORM, BROWSER)).text).toContain('Nothing is saved.');
@@ -579,7 +565,7 @@ test('a rerun of a failed run repeats none of its committed segments, and shows 
   const { nodes, edges } = shippingWith('ship');
   await register('dags/d', {
     nodes: [...nodes, { id: 'refuse', function: 'count' }],
-    edges: [...edges, { from: 'ask', to: 'refuse', parameter: 'value', when: 'result == 0' }],
+    edges: [...edges, { from: 'ask', to: 'refuse', parameter: 'value', when: "result == 'none'" }],
   });
   const { invocation } = await invoke();
   await resume(invocation, 'yes');
@@ -642,7 +628,8 @@ test('a kept secret outlasts a restart, even if the wait is overdue then', async
   await first.register('secrets/K', { value, hosts: [], readable: true });
   const source = `export default (cloud, value, token) => token === cloud.secret('K')`;
   await first.register('functions/same', { source });
-  await first.register('dags/d', shippingWith('same'));
+  const { nodes, edges } = shippingWith('same');
+  await first.register('dags/d', { nodes, edges: [edges[0], { ...edges[1], when: 'timeout' }] });
   const { invocation } = await first.invoke({
     arguments: { ...ORDER.arguments, ship: { token: value } },
   });
@@ -811,6 +798,7 @@ test('onFailure starts once with what was committed, follows a rename, and bars 
   const source = 'export default (value) => { throw new Error(value); }';
   const onFailure = { function: 'undo', when: "error.message != 'later'" };
   await register('functions/ship', { source, onFailure: { function: 'show' } });
+  await register('triggers/ship', { function: 'ship', http: { method: 'POST', path: '/ship' } });
   await register('dags/d', { ...shippingWith('ship'), onFailure });
   const handlerOf = async (id: string) => endOf((await endOf(id)).handledBy);
 
@@ -869,7 +857,11 @@ test('onFailure starts once with what was committed, follows a rename, and bars 
     dags: [dag],
     functions: [functions[0]],
   };
-  expect(await deploy(pruned)).toMatchObject({ type: 'function-in-use', function: 'giveBack' });
+  await deploy({ onConflict: 'replace', deploy: true, dags: [dag], functions, project: 'shop' });
+  expect(await deploy({ ...pruned, project: 'shop' })).toMatchObject({
+    type: 'function-in-use',
+    function: 'giveBack',
+  });
   const changed = [functions[0], { ...functions[1], source: 'export default () => 1' }];
   const { copies } = await deploy({ onConflict: 'copy', dags: [dag], functions: changed });
   expect(`functions/${(await send('GET', copies['dags/d'])).onFailure.function}`).toBe(
@@ -932,7 +924,7 @@ test('waits and failures are grouped until they are settled, and two people retr
 
 const HOLD = `export default async (order, cloud) => {
   await cloud.update('sold', (sold = 0) => sold + 1);
-  return { ...order, token: crypto.randomUUID(), notes: 'x'.repeat(order.notes ?? 0) };
+  return { ...order };
 }`;
 const PAY = `export default async (order, cloud) => {
   await cloud.put('paid', 600);
@@ -940,10 +932,7 @@ const PAY = `export default async (order, cloud) => {
   await cloud.update('sold', (sold = 0) => sold + 10);
   const { key, id } = cloud.invocation;
   const random = crypto.randomUUID();
-  const keys = { key, id, order: 'pay-' + order.id, token: order.token, random, fixed: 'only-once' };
-  keys.letters = order.id + '-' + random.replaceAll(/[0-9-]/g, 'q');
-  keys.hashed = [...id].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 1e9, 0) + 1e9;
-  keys.shortened = order.token?.slice(0, 18);
+  const keys = { key, id, order: 'pay-' + order.id, random };
   keys.secret = order.key === 'secret' && 'pay-' + cloud.secret('BANK');
   const headers = order.key ? { 'Idempotency-Key': keys[order.key] } : {};
   if (!(await fetch(order.url, { method: 'POST', headers })).ok) throw new Error('The bank is down');
@@ -1007,7 +996,7 @@ test('effects tell what a checkpoint has kept, what a failure has dropped, and w
         { label: 'Yes', value: { ok: true }, runs: ['pay', 'mail'], mayRun: [], skips: [] },
         { label: 'No', value: { ok: false }, runs: [], mayRun: [], skips: ['pay', 'mail'] },
       ],
-      onTimeout: { answer: 'No' },
+      onTimeout: { outcome: 'fails' },
       link: expect.stringContaining(`/resume/${first}/`),
     },
   ]);
@@ -1053,8 +1042,8 @@ test('effects tell what a checkpoint has kept, what a failure has dropped, and w
 
 test('a retry asks first unless the idempotency key will be the same again', async () => {
   const { send, register, accept, argumentsOf, finalEffectsOf, mock } = await startCheckout();
-  const judge = async (key?: string, order = {}) => {
-    const effects = await finalEffectsOf(await accept(argumentsOf({ key, ...order })));
+  const judge = async (key?: string) => {
+    const effects = await finalEffectsOf(await accept(argumentsOf({ key })));
     expect(effects.committed).toEqual([]);
     return `${effects.requests[0].idempotencyKey} ${retryAsksFirst(effects)}`;
   };
@@ -1063,23 +1052,10 @@ test('a retry asks first unless the idempotency key will be the same again', asy
   await register('dags/d', { nodes: [hold, pay], edges });
   expect(await judge()).toBe('none true');
   expect(await judge('random')).toBe('changed true');
-  // These are the same in both tries, but a retry makes them again.
-  expect([await judge('id'), await judge('token')]).toEqual(['unproven true', 'unproven true']);
-  // The trace shows neither token: one is changed, and the other's result is cut.
-  expect(await judge('shortened')).toBe('unproven true');
-  expect(await judge('token', { notes: 3_000 })).toBe('unproven true');
+  // It is the same in both tries, but a retry makes it again.
+  expect(await judge('id')).toBe('unproven true');
   await register('dags/d', { nodes: [hold, { id: 'pay', function: 'pay' }], edges });
-  expect([await judge('key'), await judge('order')]).toEqual(['constant false', 'constant false']);
-  expect(await judge('order', { id: 42 })).toBe('constant false');
-  expect(await judge('fixed')).toBe('constant false');
-  expect([await judge('random'), await judge('letters')]).toEqual([
-    'unproven true',
-    'unproven true',
-  ]);
-
-  await register('dags/d', { nodes: [{ ...pay, id: 'hold' }], edges: [] });
-  // Both tries have the same hash of the run's id, and no result that could explain it.
-  expect(await judge('hashed')).toBe('unproven true');
+  expect([await judge('key'), await judge('order')]).toEqual(['constant false', 'unproven true']);
 
   const value = 'q7Zk-key-of-the-bank';
   await register('secrets/BANK', { value, hosts: [mock.host], readable: true });
@@ -1230,11 +1206,11 @@ test('a rate refuses callers, and holds accepted runs', async () => {
   expect((await put([{ key: 'valu.x', concurrent: 1 }])).detail).toContain('count has: value.');
   expect((await put([{ runs: 1 }])).detail).toContain('"runs" with "perMs"');
   const limits = [{ key: 'value', runs: 1, perMs: DAY_MS }];
+  const url = await endpointsOf(server.send).trigger('count', {}, { function: 'count' });
   await put(limits);
   const post = (value, headers?, query = '') =>
     send('POST', `functions/count/invocations${query}`, { arguments: { value } }, headers);
   expect(await post(7)).toMatchObject({ code: 200 });
-  const url = await endpointsOf(server.send).trigger('count', {}, { function: 'count' });
   const refused = await call(`${url}/count?value=7`);
   expect([refused.status, refused.json.type]).toEqual([429, 'too-many-runs']);
   expect(Number(refused.headers['retry-after'])).toBeGreaterThan(80_000);

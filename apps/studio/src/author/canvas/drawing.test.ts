@@ -384,7 +384,7 @@ describe('marks', () => {
       'Runs when ask says Yes and ask2 says Yes',
       [],
     ]);
-    expect(pressed(both, 'c', 'and').edges).toStrictEqual(either.edges);
+    expect(pressed(both, 'c', 'and').edges.map(({ required }) => required)).toEqual([false, false]);
   });
 
   test('a DAG with too many branches says so, and its sentences stay true', () => {

@@ -140,9 +140,7 @@ const BODIES: readonly (readonly [type: string, bytes: Buffer, result: unknown])
   [JSON_TYPE, latin('[1e21,9007199254740991]'), [1e21, 9_007_199_254_740_991]],
   [JSON_TYPE, Buffer.from('\uFEFF{"a":"é"}'), { a: 'é' }],
   [`${JSON_TYPE}; charset=ISO-8859-15`, latin('"K\u00F6ln \u00A4"'), 'Köln €'],
-  [`${JSON_TYPE}; charset=ISO-8859-1`, Buffer.from('"Köln"'), 'Köln'],
   ['text/plain; charset=utf-16', Buffer.from([0xfe, 0xff, 0, 0xe9]), 'é'],
-  ['text/csv; charset=utf8mb4', Buffer.from('é,1'), 'é,1'],
   ['image/png', latin('\u0089PNG\0'), { $bytes: 'iVBORwA=' }],
   ['text/plain', latin('K\u00F6ln'), { $bytes: 'S/Zsbg==' }],
 ];

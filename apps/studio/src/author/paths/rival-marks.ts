@@ -128,6 +128,11 @@ export function notNeededMarks(paths: PathAnalysis, node: NodeId): Mark[] {
           label: `Run it only ${situation}`,
           commands: requireCommands(needed, true),
         },
+        {
+          kind: 'edit',
+          label: 'Let it run without that line',
+          commands: requireCommands(parameter === undefined ? [line, by] : [line], false),
+        },
       ],
     };
   });

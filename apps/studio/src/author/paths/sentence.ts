@@ -44,7 +44,7 @@ interface Clause {
   readonly isDashed: boolean;
 }
 
-export const requireCommands = (edges: readonly DagEdge[], required?: true): Command[] =>
+export const requireCommands = (edges: readonly DagEdge[], required?: boolean): Command[] =>
   edges.map((edge) => ({ type: 'set-required', edge: edgeKey(edge), required }));
 
 const isDrawn = ({ kind }: Need): boolean => kind === 'required' || kind === 'after';
@@ -112,7 +112,7 @@ function partsOf(paths: PathAnalysis, clauses: readonly Clause[]): SentencePart[
       const canSwap = before.isDashed && clause.isDashed && !areAlike(paths, edges);
       parts.push(
         { text: before.ways.length > 1 ? ', ' : ' ' },
-        { text: 'and', swap: canSwap ? requireCommands(edges) : undefined },
+        { text: 'and', swap: canSwap ? requireCommands(edges, false) : undefined },
         { text: ' ' },
       );
     }

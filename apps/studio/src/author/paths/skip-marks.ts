@@ -172,7 +172,7 @@ export function neverMarks(paths: PathAnalysis, node: NodeId): Mark[] {
     rivals.flatMap(({ edges }) => edges.map((edge) => situationText(paths, edge))),
   );
   const fixes: QuickFix[] = [
-    { kind: 'edit', label: 'Let any one be enough', commands: requireCommands(required) },
+    { kind: 'edit', label: 'Let any one be enough', commands: requireCommands(required, false) },
     { kind: 'edit', label: 'Remove that line', commands: [removeCommand(dead)] },
     ...ports.map(defaultValueFix),
   ];

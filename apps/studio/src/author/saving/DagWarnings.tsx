@@ -34,7 +34,6 @@ export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWa
   const isPublished = changes.some(({ kind, name }) => kind === 'dag' && name === open);
   const all = useProblems().filter((problem) => isPublished && isOpenWarning(problem));
   const marks = all.flatMap(({ mark }) => mark ?? []);
-  const others = warnings.filter(({ dag, isOfEdges }) => dag !== open || isOfEdges !== true);
   const first = all.find(({ mark }) => mark !== undefined);
   const sketch = useSketch();
   const example = exampleWordsOf(sketch, usePreview(), useRollbacks());
@@ -94,7 +93,9 @@ export function DagWarnings({ warnings = [], changes, onLeave, onEdited }: DagWa
           </div>
         </Notice>
       ))}
-      {others.length > 0 && <WarningList title="A DAG may not run as drawn" warnings={others} />}
+      {warnings.length > 0 && (
+        <WarningList title="A DAG may not run as drawn" warnings={warnings} />
+      )}
     </>
   );
 }

@@ -118,6 +118,15 @@ export function sourceOf(
   return hasValue === true && !isOpen ? 'none' : 'caller';
 }
 
+/** The optional ports that none of these triggers fills. Without a trigger, a run by hand may fill any. */
+export const closedIn = (ports: readonly OpenPort[], triggers: readonly Sourced[]): OpenPort[] =>
+  ports.filter(
+    (port) =>
+      port.hasValue === true &&
+      triggers.length > 0 &&
+      triggers.every((trigger) => sourceOf(port, trigger) === 'none'),
+  );
+
 /** curl infers GET, and POST from a body. With `-X HEAD` it would wait for a body. */
 const CURL_OPTIONS = new Map([
   ['GET', ''],

@@ -13,6 +13,11 @@ import styles from './Forget.module.css';
 
 const NAMED_MAX = 5;
 
+const CHOICES = [
+  [true, 'Keep the runs that only share a starter'],
+  [false, 'Forget those runs too'],
+] as const;
+
 type Group = NonNullable<Forgotten['gone']>[number];
 
 const byReason = <One extends Group>(groups: readonly One[] = []) => [
@@ -90,6 +95,8 @@ export function ForgetDialog({ what, body: given, onClose }: ForgetDialogProps) 
     typeof counted === 'object' && counted.gone?.some(({ reason }) => reason === 'shared-starter');
   async function perform() {
     if (counted === undefined) return 'Wait until the keys and runs are counted.';
+    if (hasShared === true && body.own === undefined)
+      return 'Choose what becomes of the runs that only share a starter.';
     const response = await forget(backend, body);
     await reloadQueries(backend);
     return response.ok ? undefined : response.problem.detail;
@@ -106,20 +113,22 @@ export function ForgetDialog({ what, body: given, onClose }: ForgetDialogProps) 
         Forgetting a key also removes its history and the runs that touched it. Forgetting a run
         also removes its retries, its handler and the runs that it started.
       </p>
-      {(hasShared === true || body.own !== undefined) && (
-        <label className={styles['option']}>
-          <input
-            type="checkbox"
-            checked={body.own === true}
-            disabled={counted === undefined}
-            onChange={({ target }) => {
-              setCounted(undefined);
-              setBody({ ...body, own: target.checked });
-            }}
-          />
-          Keep the runs that only share a starter
-        </label>
-      )}
+      {(hasShared === true || body.own !== undefined) &&
+        CHOICES.map(([own, label]) => (
+          <label key={label} className={styles['option']}>
+            <input
+              type="radio"
+              name="own"
+              checked={body.own === own}
+              disabled={counted === undefined}
+              onChange={() => {
+                setCounted(undefined);
+                setBody({ ...body, own });
+              }}
+            />
+            {label}
+          </label>
+        ))}
       {counted === undefined && <p role="status">Counting…</p>}
       {typeof counted === 'string' && <Notice tone="danger">{counted}</Notice>}
       {typeof counted === 'object' && <Counts counted={counted} />}

@@ -97,9 +97,7 @@ export function timeoutSentence({ until, onTimeout }: AnswerableWait, now: Date)
   const start = `If nobody answers by ${timeText(until, now)}`;
   if (onTimeout.outcome !== undefined)
     return `${start}, it ${onTimeout.outcome === 'fails' ? 'fails' : 'times out'}. ${consequenceText(onTimeout)}`.trim();
-  return onTimeout.answer === undefined
-    ? `${start}, its result is null. ${consequenceText(onTimeout)}`
-    : `${start}, that counts as ${onTimeout.answer}.`;
+  return `${start}, its result is null. ${consequenceText(onTimeout)}`;
 }
 
 /** `approve got Yes by its link at 16:22` */

@@ -25,9 +25,8 @@ function ProjectFacts({ project }: { readonly project: ProjectDetail }) {
       <strong className={styles['name']}>{project.name}</strong>
       <p>
         {project.exclusive
-          ? 'Exclusive: without --take-over, it cannot replace another project’s work, and ' +
-            'no other project can replace its work.'
-          : 'Not exclusive: another project’s deploy may replace its work.'}
+          ? 'Exclusive: no other project can replace its work without --take-over, not even what both have deployed.'
+          : 'No other project can replace its work without --take-over.'}
       </p>
       <dl className={styles['deployed']}>
         {LISTS.filter(({ list }) => project[list].length > 0).map(({ list, title, addressOf }) => (

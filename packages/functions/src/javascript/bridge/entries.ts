@@ -15,6 +15,7 @@ import {
   settle,
   slotOf,
 } from './host.ts';
+import { forgetCall, noteReturn, noteSynchronousReturn } from './left-work.ts';
 import {
   apply,
   defineProperty,
@@ -36,7 +37,7 @@ import { notePassed, spellResult } from './data-objects.ts';
 
 export { connectLeaves } from './decode.ts';
 export { abortCancelled } from './hang-up.ts';
-export { hasWork } from './host.ts';
+export { leftWork } from './host.ts';
 export { connectLines } from './lines.ts';
 
 /** More than V8's default of ten, because the bridge's frames are removed before users see a stack. */
@@ -58,6 +59,8 @@ type UserFunction = (...values: readonly unknown[]) => unknown;
 
 let userFunction: UserFunction = () => undefined;
 let cloudPosition = -1;
+/** The latest call of a realm that serves one at a time. */
+let ownSlot: number | undefined;
 
 /**
  * Prepares the realm; runs before any user code.
@@ -75,6 +78,7 @@ export function connect(
   connectHost({ request, log, settle: settleCall, placeholder, repeatable });
   replaceSources();
   enterSlot(slot);
+  ownSlot = slot;
   ErrorConstructor.stackTraceLimit = STACK_FRAMES;
   for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(globalThis, name);
 }
@@ -83,6 +87,22 @@ export function connect(
 export function install(entry: UserFunction, position: number): void {
   userFunction = entry;
   cloudPosition = position;
+}
+
+/**
+ * For a function whose result passes through further promises before it reaches the bridge. Those would make
+ * the function seem to return later than it did.
+ */
+export function watchReturn(slot: number, result: unknown): void {
+  if (typeof result === 'object' && result !== null && getPrototypeOf(result) === promisePrototype)
+    void subscribe(
+      result as Promise<unknown>,
+      (value) => {
+        if (!isGenerator(value)) noteReturn(slot);
+      },
+      () => undefined,
+    );
+  else if (!isThenable(result) && !isGenerator(result)) noteSynchronousReturn(slot);
 }
 
 type Prepare = (result: unknown, slot: number) => Promise<unknown> | undefined;
@@ -144,6 +164,7 @@ function follow(slot: number, promise: Promise<unknown>): void {
   void subscribe(
     promise,
     (value) => {
+      if (!isGenerator(value)) noteReturn(slot);
       settleResult(slot, value);
     },
     (error: unknown) => {
@@ -194,6 +215,10 @@ function call(
   callOrigin: string | undefined,
   texts: readonly (string | undefined)[],
 ): string | true | undefined {
+  if (ownSlot !== undefined) {
+    forgetCall(ownSlot);
+    ownSlot = slot;
+  }
   enterSlot(slot);
   beginCall(slot);
   try {
@@ -212,6 +237,7 @@ function call(
       follow(slot, new PromiseConstructor((resolve) => resolve(result)));
       return undefined;
     }
+    if (!isGenerator(result)) noteSynchronousReturn(slot);
     if (isPutOff(slot, result)) return undefined;
     const text = spellResult(result, encode('The result', result));
     reportClock();

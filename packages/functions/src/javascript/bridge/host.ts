@@ -5,6 +5,15 @@
 import type { CloudRequestType } from '@stormglass/core';
 import { decode } from './decode.ts';
 import { format, shorten, TEXT_LENGTH_MAX } from './inspect.ts';
+import {
+  type AwaitedWaits,
+  flagOfWait,
+  flagOfWrites,
+  LEFT,
+  noteWait,
+  noteWrite,
+  type Wait,
+} from './left-work.ts';
 import { apply, asArray, ErrorConstructor, list, PromiseConstructor } from './primordials.ts';
 import { asRefusal, refusal } from './refusal.ts';
 import { noteData, notePassed } from './data-objects.ts';
@@ -145,14 +154,28 @@ type Texts = readonly (string | undefined)[];
 /** Converts a reply to the value that user code receives. */
 export type Read<Value> = (tag: string, texts: Texts) => Value;
 
-interface Pending {
+interface Pending extends Wait {
   readonly slot: number;
   readonly isWork: boolean;
+  readonly isWait: boolean;
   readonly resolve: (tag: string, texts: Texts) => void;
 }
 
 /** By ticket. */
 const pending = { __proto__: null } as unknown as Record<number, Pending>;
+
+const WRITES = {
+  __proto__: null,
+  put: true,
+  'put-validated': true,
+  merge: true,
+  'merge-many': true,
+  delete: true,
+  invoke: true,
+  start: true,
+  resume: true,
+  cancel: true,
+} as Partial<Record<Operation, true>>;
 
 const none: Texts = list();
 
@@ -181,6 +204,7 @@ export function sendRequest<Value>(
   isWork = true,
 ): Promise<Value> {
   const reply = callHost(slot, operation, line, texts);
+  if (WRITES[operation] === true) noteWrite(slot);
   return new PromiseConstructor<Value>((resolve, reject) => {
     // Only the bridge reads a part or sends a chunk, so the stack of those would show nothing.
     const hasCallSite = typeof reply === 'number' && operation !== 'read' && operation !== 'chunk';
@@ -197,8 +221,12 @@ export function sendRequest<Value>(
         reject(error);
       }
     };
-    if (typeof reply === 'number') pending[reply] = { slot, isWork, resolve: answer };
-    else if (reply === undefined) answer('done', none);
+    if (typeof reply === 'number') {
+      const isWait = operation === 'sleep' || operation === 'recv';
+      const waiting = { slot, isWork, isWait, isLate: false, resolve: answer };
+      pending[reply] = waiting;
+      if (isWait) noteWait(slot, waiting);
+    } else if (reply === undefined) answer('done', none);
     else if (typeof reply === 'string') answer('value', one(reply));
     else answer(reply[0], tail(reply));
   });
@@ -216,19 +244,23 @@ export function answerTicket(ticket: number, tag: string, texts: Texts): void {
   waiting.resolve(tag, texts);
 }
 
-let hasTimers: ((slot: number) => boolean) | undefined;
+type LeftWork = (slot: number, awaited: AwaitedWaits) => number;
 
-export function connectTimers(has: (slot: number) => boolean): void {
-  hasTimers = has;
+let leftTimers: LeftWork | undefined;
+
+export function connectTimers(left: LeftWork): void {
+  leftTimers = left;
 }
 
-/** Whether the call waits for a reply or for a timer. */
-export function hasWork(slot: number): boolean {
+/** The flags of `LEFT`. Call only when no microtask is left. */
+export function leftWork(slot: number, awaited: AwaitedWaits): number {
+  let flags = flagOfWrites(slot) | (leftTimers?.(slot, awaited) ?? 0);
   for (const ticket in pending) {
     const waiting = pending[ticket];
-    if (waiting?.slot === slot && waiting.isWork) return true;
+    if (waiting?.slot === slot && waiting.isWork)
+      flags |= waiting.isWait ? flagOfWait(waiting, awaited) : LEFT.work;
   }
-  return hasTimers?.(slot) === true;
+  return flags;
 }
 
 export function dropTicket(ticket: number): void {

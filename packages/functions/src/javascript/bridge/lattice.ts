@@ -8,6 +8,7 @@ import {
   asBytes,
   describeKind,
   freeze,
+  indexOf,
   isArray,
   isFinite,
   keys,
@@ -28,11 +29,22 @@ function finite(call: string, value: unknown): readonly number[] {
 /** 2^53 - 1. Sums of larger addends could soon overflow to a number that cannot be stored. */
 const ADDEND_MAX = 9_007_199_254_740_991;
 
+/** Must equal `DECIMALS` of core's exact-sums.ts, which the bridge cannot import. */
+const DECIMALS_MAX = 6;
+
 function addend(value: unknown): readonly number[] {
   const texts = finite('cloud.lattice.counter', value);
   const add = texts[0] ?? 0;
-  if (add >= -ADDEND_MAX && add <= ADDEND_MAX) return texts;
-  throw new TypeErrorConstructor('cloud.lattice.counter takes a number of at most 2^53 - 1.');
+  if (add < -ADDEND_MAX || add > ADDEND_MAX)
+    throw new TypeErrorConstructor('cloud.lattice.counter takes a number of at most 2^53 - 1.');
+  const text = toText(add);
+  const point = indexOf(text, '.');
+  if (indexOf(text, 'e') === -1 && (point === -1 || text.length - point - 1 <= DECIMALS_MAX))
+    return texts;
+  throw new TypeErrorConstructor(
+    `cloud.lattice.counter takes at most ${toText(DECIMALS_MAX)} decimals, so that its sum is exact; ` +
+      `got ${text}. Round the amount, or count a smaller unit.`,
+  );
 }
 
 function encodeElement(subject: string, value: unknown): string {

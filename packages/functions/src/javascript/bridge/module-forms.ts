@@ -3,8 +3,8 @@
  * script runs in sloppy mode. This code is strict, so neither `caller` nor a stack trace leads to it.
  */
 import type { FunctionDefinition } from '@stormglass/core';
-import { install } from './entries.ts';
-import { askPlaceholder } from './host.ts';
+import { install, watchReturn } from './entries.ts';
+import { askPlaceholder, currentSlot } from './host.ts';
 import {
   apply,
   defineProperty,
@@ -49,6 +49,20 @@ const variablesOf = (env: NonNullable<FormSettings['env']>): object =>
     ]),
   );
 
+/** Setting `TZ` changes Node's time zone. Here it would change nothing, and every date would be wrong. */
+const ZONE = {
+  configurable: true,
+  set(zone: unknown): void {
+    if (!/^(?:Etc\/)?(?:UTC|GMT)$/iu.test(String(zone)))
+      throw new TypeError(
+        "process.env.TZ cannot be set: a function's time zone is UTC. Pass timeZone where a date is formatted.",
+      );
+  },
+};
+
+const withFixedZone = (env: object): object =>
+  'TZ' in env ? env : Object.defineProperty(env, 'TZ', ZONE);
+
 /** Code that finds a `process` asks it whether this is Node. */
 const PROCESS = {
   versions: {},
@@ -59,7 +73,9 @@ const PROCESS = {
 /** The globals that this form has beside the usual ones. */
 export function globalsOf(settings: FormSettings, globalObject: object): Record<string, unknown> {
   return {
-    ...(settings.env && { process: { __proto__: PROCESS, env: variablesOf(settings.env) } }),
+    ...(settings.env && {
+      process: { __proto__: PROCESS, env: withFixedZone(variablesOf(settings.env)) },
+    }),
     ...(settings.isScript && { global: globalObject }),
     // The browser builds of packages look for their globals there.
     ...(settings.isArtifact && { self: globalObject }),
@@ -145,6 +161,7 @@ function asHandler(own: UserFunction, handler: HandlerSettings, position: number
     const values = [event, contextOf(handler, cloud, callback), callback];
     const result: unknown = apply(own, undefined, handlerArguments(values, cloud, position));
     const end = (returned: unknown): unknown => (answer === undefined ? returned : answer());
+    if (!waits || isThenable(result)) watchReturn(currentSlot(), result);
     if (isThenable(result)) return new PromiseConstructor((done) => done(result)).then(end);
     if (answer !== undefined || !waits) return end(result);
     const calledBack = new PromiseConstructor((done) => {

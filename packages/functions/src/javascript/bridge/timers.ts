@@ -1,20 +1,21 @@
 /**
- * `setTimeout` and related globals. One `sleep` request waits for the next timer of a call. Timers still
- * pending when the function returns are dropped. Those of the module's top level belong to the first call.
+ * `setTimeout` and related globals. One `sleep` request waits for the next timer of a call. Those of the
+ * module's top level belong to the first call.
  */
 import { connectTimers, currentSlot, readNothing, sendRequest } from './host.ts';
+import { flagOfWait, noteWait, type Wait } from './left-work.ts';
 import { now, subscribe } from './primordials.ts';
 
 type Action = (...values: readonly unknown[]) => unknown;
 
-interface Timer {
+interface Timer extends Wait {
   readonly handle: Timeout;
   readonly callback: Action;
   readonly values: readonly unknown[];
   dueMs: number;
   readonly delayMs: number;
   readonly isRepeated: boolean;
-  /** The feeder of a closed stream does not count as unfinished for this timer. */
+  /** The timer is no work of its call, which drops it silently. */
   isUnreferenced?: boolean;
 }
 
@@ -35,11 +36,12 @@ export function newTimersState(slot: number, nowMs: () => number, lastId = 0): T
 const realNowMs = (): number => now();
 let state = newTimersState(0, realNowMs);
 
-connectTimers(
-  (slot) =>
-    state.slot === slot &&
-    [...state.timers.values()].some((timer) => timer.isUnreferenced !== true),
-);
+connectTimers((slot, awaited) => {
+  let flags = 0;
+  for (const timer of state.slot === slot ? state.timers.values() : [])
+    if (timer.isUnreferenced !== true) flags |= flagOfWait(timer, awaited);
+  return flags;
+});
 
 /** For a host whose calls take turns in one realm. */
 export function resumeTimers(saved: TimersState): void {
@@ -160,14 +162,9 @@ function add(callback: unknown, delayMs: number, isRepeated: boolean, values: re
   const handle = new Timeout(state.lastId);
   const dueMs = state.nowMs() + delayMs;
   if (state.slot === 0) return handle;
-  state.timers.set(state.lastId, {
-    handle,
-    callback: callback as Action,
-    values,
-    dueMs,
-    delayMs,
-    isRepeated,
-  });
+  const timer: Timer = { handle, callback: callback as Action, values, dueMs, delayMs, isRepeated };
+  state.timers.set(state.lastId, timer);
+  noteWait(state.slot, timer);
   wakeAt(dueMs);
   return handle;
 }

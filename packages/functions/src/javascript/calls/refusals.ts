@@ -7,6 +7,9 @@ import type { Failure } from '@stormglass/core';
 /** A call may catch any number of them. It throws the latest, or the first of several that it awaits. */
 const FIRST_KEPT = 16;
 
+export const CALL_HAS_ENDED =
+  'This `cloud` belongs to a call that has ended. Do not keep it in a module variable or a cached client: each call gets its own.';
+
 export class Refusals {
   readonly #kept: Failure[] = [];
 

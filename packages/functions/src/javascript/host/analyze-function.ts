@@ -113,7 +113,7 @@ export function planFunction(input: FunctionSource, strip = stripTypes): Result<
   const planned = mustBuild ? planModules(module, reached, true) : succeed(analysis.value.imports);
   if (!planned.ok) return planned;
   const imports = planned.value;
-  const missing =
+  const warnings =
     input.isUnchecked === true
       ? UNCHECKED
       : findWarnings(analysis.value, {
@@ -121,7 +121,6 @@ export function planFunction(input: FunctionSource, strip = stripTypes): Result<
           nodeExports: NODE_EXPORTS,
           refusalOf: (specifier, from) => checkImport(specifier, from, reached),
         });
-  const warnings = entry.warning === undefined ? missing : [entry.warning, ...missing];
   const definition = {
     ...analysis.value.definition,
     source: input.source,

@@ -25,14 +25,16 @@ import {
   type PlaceholderOf,
   unsignedPlaceholderOf,
 } from '@stormglass/core';
-import { type CloudReply, type FunctionCall, runLimitsOf } from '@stormglass/runtime';
+import { type CloudReply, type FunctionCall, type Outcome, runLimitsOf } from '@stormglass/runtime';
 import { type CallParts, PooledCall, type Runner } from '../../pool/pooled-call.ts';
 import { deferred, gate, PooledHost, type PoolOptions, turns } from '../../pool/pooled-host.ts';
 import { noteSecret } from '../../pool/readable-secrets.ts';
 import type { MemoryBudget } from '../../pool/sandbox.ts';
 import type { HandOver } from '../bridge/entries.ts';
 import type { DirectReply, Operation } from '../bridge/host.ts';
+import type { AwaitedWaits } from '../bridge/left-work.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
+import { outcomeAfterWork } from '../calls/left-work.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import {
   entryFailure,
@@ -41,18 +43,19 @@ import {
   settledOutcome,
   stalledFailure,
   timeoutFailure,
+  unfinishedFailure,
 } from '../calls/outcomes.ts';
 import { returnsAtOnce } from '../calls/returns-at-once.ts';
 import { alignedTimeoutMs } from './aligned-timeout.ts';
-import { closedAt, type ClosedStream, lateErrorText, WORK_DROPPED } from './closed-stream.ts';
+import { graceEndOf, lateErrorText } from './closed-stream.ts';
 import { EnteringValues } from './decoded-value.ts';
 import { EntryLimit } from './entry-limit.ts';
 import { isolateMemory, type MemoryLimit } from './isolate-memory.ts';
 import { IsolateSandbox, type Realm, type SandboxCalls } from './sandbox.ts';
 import type { EntryWatch } from './watched-entry.ts';
 import { callWebService } from './web-services.ts';
-import { Refusals } from '../calls/refusals.ts';
 import { answerRepeatable } from './answer-repeatable.ts';
+import { CALL_HAS_ENDED, Refusals } from '../calls/refusals.ts';
 
 /**
  * V8 flags are process-wide and apply to isolates created afterwards.
@@ -107,7 +110,11 @@ class ActiveCall extends PooledCall<Realm> {
   /** The tickets of unanswered requests. */
   readonly tickets = new Set<number>();
   refusals: Refusals | undefined;
-  closedStream: ClosedStream | undefined;
+  /** The function's outcome, while the call waits for the rest of its work. */
+  returned: Outcome | undefined;
+  awaitedWaits: AwaitedWaits = 'late';
+  /** Set once the call's web stream is closed, in running time. */
+  graceEndMs: number | undefined;
   /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
   cpuMs = 0;
   logLines = 0;
@@ -275,8 +282,7 @@ class IsolateRunner implements Runner {
       if (this.#loadsOnly) instance.dropFunction();
       const result = instance.start(active.slot, active.call, texts, timeoutMs);
       if (result === undefined) return;
-      const value = result === true ? undefined : result;
-      this.#host.decide(active, { status: 'returned', value });
+      active.returned = { status: 'returned', value: result === true ? undefined : result };
     };
     const isAlone = next === undefined || this.#leavingWork.has(functionVersionId(definition));
     if (isAlone) this.#enter(active, start);
@@ -289,8 +295,8 @@ class IsolateRunner implements Runner {
       return;
     }
     const delayMs = active.deadlineMs - this.#host.runningMs();
-    this.#host.wakeAfter(active, delayMs, () => this.#expireSuspended(active));
-    this.#endAfterStream(active, instance);
+    this.#host.wakeAfter(active, delayMs, () => this.#expire(active));
+    this.#limitGrace(active);
   }
 
   open(active: ActiveCall, sandbox: IsolateSandbox): Realm {
@@ -357,19 +363,31 @@ class IsolateRunner implements Runner {
         setOptimisesLate?.(false);
       }
     });
-    this.#endAfterStream(active, instance);
+    this.#limitGrace(active);
   }
 
-  /** Ends a call that has returned after its stream's end, once it has no work left or its grace is over. */
-  #endAfterStream(active: ActiveCall, instance: Realm): void {
-    const { returned, untilMs = 0 } = active.closedStream ?? {};
-    if (returned === undefined || active.isOver) return;
-    this.#enter(active, (timeoutMs) => {
-      if (!instance.hasWork(active.slot, timeoutMs)) this.#host.decide(active, returned);
-      else {
-        const delayMs = Math.max(0, untilMs - this.#host.runningMs());
-        this.#host.wakeAfter(active, delayMs, () => this.#expire(active));
-      }
+  /** Ends a call whose function has returned, once it has no work left. Call after an entry's microtasks. */
+  #endIfDone(active: ActiveCall): void {
+    const { returned, instance, slot, awaitedWaits } = active;
+    if (returned === undefined || instance === undefined || active.outcome !== undefined) return;
+    const flags =
+      active.tickets.size === 0 ? 0 : instance.leftWork(slot, awaitedWaits, HOUSEKEEPING_MS);
+    const outcome = outcomeAfterWork(active.call.definition, returned, flags, (level, text) =>
+      active.log(level, text),
+    );
+    if (outcome !== undefined) this.#host.decide(active, outcome);
+  }
+
+  /** Stops waiting for the timers of a call when the grace after its stream's end is over. */
+  #limitGrace(active: ActiveCall): void {
+    const { returned, graceEndMs, awaitedWaits } = active;
+    if (active.isOver || !returned || graceEndMs === undefined || awaitedWaits !== 'all') return;
+    const wakeAt = (atMs: number, action: () => void): void =>
+      this.#host.wakeAfter(active, Math.max(0, atMs - this.#host.runningMs()), action);
+    wakeAt(graceEndMs, () => {
+      active.awaitedWaits = 'none';
+      this.#enter(active, () => undefined);
+      if (!active.isOver) wakeAt(active.deadlineMs, () => this.#expire(active));
     });
   }
 
@@ -417,7 +435,8 @@ class IsolateRunner implements Runner {
       Math.min(active.deadlineMs - enteredMs + stoodBeforeMs, definition.timeoutMs),
     );
     if (leftMs <= 0) {
-      this.#expire(active);
+      const explain = active.returned === undefined ? timeoutFailure : unfinishedFailure;
+      this.#host.interrupt(active, { status: 'failed', failure: explain(definition) });
       return;
     }
     // In a limited space, a loop that yields now and then uses up its slice too.
@@ -447,6 +466,7 @@ class IsolateRunner implements Runner {
     try {
       action(timeoutMs);
       if (this.#hasStrayLine) this.#loseToLeftWork(active);
+      this.#endIfDone(active);
       if (cpuBeforeMs !== undefined && isMetered) active.charge(threadCpuMs() - cpuBeforeMs);
     } catch (error) {
       const isStarved =
@@ -503,12 +523,13 @@ class IsolateRunner implements Runner {
         });
       return;
     }
-    if (active.closedStream !== undefined) {
+    if (active.graceEndMs !== undefined) {
       active.log('warn', lateErrorText(failure));
+      this.#endIfDone(active);
       return;
     }
     // An unhandled rejection fails the call, whether the function has returned or is still suspended.
-    if (active.outcome === undefined) active.isInterrupted = true;
+    if ((active.outcome ?? active.returned) === undefined) active.isInterrupted = true;
     this.#host.decide(active, {
       status: 'failed',
       failure: { ...failure, ...refusals?.withDetail(failure.error?.message) },
@@ -537,16 +558,8 @@ class IsolateRunner implements Runner {
   }
 
   #expire(active: ActiveCall): void {
-    const returned = active.closedStream?.returned;
-    if (returned !== undefined) active.log('warn', WORK_DROPPED);
-    this.#host.interrupt(
-      active,
-      returned ?? { status: 'failed', failure: timeoutFailure(active.call.definition) },
-    );
-  }
-
-  #expireSuspended(active: ActiveCall): void {
-    const explain = active.mayAwaitDropped ? stalledFailure : timeoutFailure;
+    const ofWaiting = active.mayAwaitDropped ? stalledFailure : timeoutFailure;
+    const explain = active.returned === undefined ? ofWaiting : unfinishedFailure;
     this.#host.interrupt(active, { status: 'failed', failure: explain(active.call.definition) });
   }
 
@@ -557,7 +570,7 @@ class IsolateRunner implements Runner {
     values: readonly unknown[],
   ): DirectReply {
     const active = this.#host.calls.get(slot);
-    if (!(active instanceof ActiveCall)) return ['refused', 'cancelled', 'This call has ended.'];
+    if (!(active instanceof ActiveCall)) return ['refused', 'cancelled', CALL_HAS_ENDED];
     this.#lastTicket += 1;
     const ticket = this.#lastTicket;
     try {
@@ -575,12 +588,12 @@ class IsolateRunner implements Runner {
     const active = this.#host.calls.get(slot);
     if (!(active instanceof ActiveCall)) return;
     if (tag === 'closed') {
-      active.closedStream ??= closedAt(this.#host.runningMs(), active.deadlineMs);
+      if (active.graceEndMs === undefined) active.awaitedWaits = 'all';
+      active.graceEndMs ??= graceEndOf(this.#host.runningMs(), active.deadlineMs);
       return;
     }
     const outcome = settledOutcome(active.call.definition, active.refusals, tag, texts);
-    if (outcome.status === 'returned' && active.closedStream !== undefined)
-      active.closedStream.returned = outcome;
+    if (outcome.status === 'returned') active.returned = outcome;
     else if (outcome.status !== 'failed') this.#host.decide(active, outcome);
     else {
       const failure = this.#blame(active, outcome.failure);

@@ -63,6 +63,12 @@ describe.each([
     stageOf().result(define(source, more, analyze), call);
   const failure = (source: string) => stageOf().failure(define(source, {}, analyze));
 
+  test('cannot pretend to set its time zone', async () => {
+    expect(await failure(`export default () => { process.env.TZ = 'Asia/Tokyo' }`)).toMatchObject({
+      detail: expect.stringContaining('time zone is UTC'),
+    });
+  });
+
   test.each([
     `module.exports = ${ADD}`,
     `#!/usr/bin/env node\nconst add = ${ADD}; exports = module.exports = add; exports.handler = 1`,
@@ -230,7 +236,11 @@ describe('imports', () => {
     };
     const planned = plan('export * from "./impl"', { files: { ...imported, 'unused.js': '(' } });
     expect(planned).toHaveProperty('definition.files', imported);
-    expect(planned).toHaveProperty('definition.parameters.1', { name: 'b', required: false });
+    expect(planned).toHaveProperty('definition.parameters.1', {
+      name: 'b',
+      required: false,
+      type: 'number',
+    });
   });
 
   test('a file that is missing beside a shared one is not taken from beside the source', () => {

@@ -15,7 +15,7 @@ import type {
   deliver,
   drop,
   abortCancelled,
-  hasWork,
+  leftWork,
   HandOver,
   install,
   start,
@@ -191,7 +191,7 @@ interface Entries {
   readonly startList: typeof startList;
   readonly deliver: typeof deliver;
   readonly drop: typeof drop;
-  readonly hasWork: typeof hasWork;
+  readonly leftWork: typeof leftWork;
   readonly abortCancelled: typeof abortCancelled;
 }
 
@@ -225,7 +225,7 @@ export class Realm implements Instance {
   readonly #deliver: Entry<'deliver'>;
   readonly #drop: Entry<'drop'>;
   #startList: Entry<'startList'> | undefined;
-  #hasWork: Entry<'hasWork'> | undefined;
+  #leftWork: Entry<'leftWork'> | undefined;
   #announce: ivm.Reference<Forms['announceCall']> | undefined;
 
   constructor({ sandbox, isolate, bridge, calls, slot }: RealmOptions) {
@@ -356,10 +356,9 @@ export class Realm implements Instance {
     this.#deliver.applySync(undefined, [ticket, ...texts], { timeout: timeoutMs });
   }
 
-  /** Whether the call waits for a reply or for a timer. */
-  hasWork(slot: number, timeoutMs: number): boolean {
-    this.#hasWork ??= this.#exportsOf<Entries>(ENTRIES)('hasWork');
-    return this.#hasWork.applySync(undefined, [slot], { timeout: timeoutMs });
+  leftWork(slot: number, awaited: Parameters<typeof leftWork>[1], timeoutMs: number): number {
+    this.#leftWork ??= this.#exportsOf<Entries>(ENTRIES)('leftWork');
+    return this.#leftWork.applySync(undefined, [slot, awaited], { timeout: timeoutMs });
   }
 
   abortCancelled(slot: number, timeoutMs: number): void {

@@ -177,7 +177,7 @@ describe('[HOST10] after a call that left a request unanswered', () => {
     earlier.forEach(() => replies.next({ status: 'done' }));
     await Promise.all(earlier);
     await stage.result(definition, sleeping);
-    expect(stage.logs).toHaveLength(earlier.length + 2);
+    expect(stage.logs.filter((line) => line.endsWith('begins'))).toHaveLength(earlier.length + 2);
   });
 
   test('a call that begins again keeps its deadline', async () => {

@@ -11,9 +11,11 @@ import {
   dropTicket,
   enterSlot,
   type HostCalls,
+  leftWork,
   type Operation,
   startTime,
 } from '../bridge/host.ts';
+import { forgetCall } from '../bridge/left-work.ts';
 import { noteCloud, notedCloud } from '../bridge/lines.ts';
 import { announceCall } from '../bridge/module-forms.ts';
 import { refusalType } from '../bridge/refusal.ts';
@@ -21,11 +23,12 @@ import { thrownText } from '../bridge/thrown.ts';
 import { newTimersState, resumeTimers, type TimersState } from '../bridge/timers.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
 import { runIdOf } from '../calls/form-settings.ts';
+import { outcomeAfterWork } from '../calls/left-work.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
 import { settledOutcome } from '../calls/outcomes.ts';
 import type { LoadedFunction } from './compile-module.ts';
 import { announce } from './watch-user-code.ts';
-import { Refusals } from '../calls/refusals.ts';
+import { CALL_HAS_ENDED, Refusals } from '../calls/refusals.ts';
 import { callOriginOf } from '../bridge/call-key.ts';
 
 const bySlot = new Map<number, PageCall>();
@@ -36,7 +39,7 @@ const hostCalls: HostCalls = {
   request: (slot, operation, line, ...values) =>
     bySlot.has(slot)
       ? bySlot.get(slot)?.request(operation, values, line)
-      : ['refused', 'cancelled', 'This call has ended.'],
+      : ['refused', 'cancelled', CALL_HAS_ENDED],
   log: (slot, level, text) => bySlot.get(slot)?.log(level, text) ?? false,
   placeholder: (name) =>
     NAME_PATTERN.test(name) ? unsignedPlaceholderOf(undefined, name) : undefined,
@@ -48,7 +51,7 @@ export type Enqueue = (active: PageCall, action: () => void) => void;
 
 export class PageCall {
   readonly call: FunctionCall;
-  /** Set as soon as user code settles, and reported after the entry. */
+  /** Set as soon as user code settles, and reported once the call has no work left. */
   outcome: Outcome | undefined;
   /** The call failed before its function had ended, so its `finally` blocks have not run. */
   isInterrupted = false;
@@ -116,8 +119,13 @@ export class PageCall {
     if (startTime.wasRead) this.#onDateRead?.();
     startTime.wasRead = false;
     if (this.outcome === undefined || this.isOver) return;
+    const flags = this.outcome.status === 'returned' ? leftWork(this.#slot, 'late') : 0;
+    const outcome = outcomeAfterWork(this.call.definition, this.outcome, flags, (level, text) =>
+      this.log(level, text),
+    );
+    if (outcome === undefined) return;
     this.end();
-    this.#listener.finished(this.outcome);
+    this.#listener.finished(outcome);
   }
 
   request(operation: Operation, values: readonly unknown[], line: number): DirectReply {
@@ -165,6 +173,7 @@ export class PageCall {
 
   end(): void {
     bySlot.delete(this.#slot);
+    forgetCall(this.#slot);
     for (const ticket of this.#tickets) dropTicket(ticket);
   }
 

@@ -61,6 +61,17 @@ describe('functions in a page', () => {
     expect(await new Play().start(source)).toEqual(returned(7));
   });
 
+  test('a call ends only after the work that it has not awaited', async () => {
+    const play = new Play();
+    await play.start(
+      'export default (cloud) => { cloud.get("a").then(() => cloud.put("b", 1)); return 7 }',
+    );
+    await play.answerAll({ status: 'values', values: ['1'] });
+    expect(play.outcomes.size).toBe(0);
+    await play.answerAll({ status: 'done' });
+    expect([play.requests.at(-1)?.type, play.outcomes.get('a')]).toEqual(['put', returned(7)]);
+  });
+
   test('Promise.all asks for its keys together, and bytes make the round trip', async () => {
     const play = new Play();
     await play.start(

@@ -18,7 +18,7 @@ function simulatedDate(nowMs: () => number): DateConstructor {
 function timeoutSignal(delayMs: number): AbortSignal {
   const controller = new AbortController();
   const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
-  timerGlobals.setTimeout(() => controller.abort(reason), delayMs);
+  timerGlobals.setTimeout(() => controller.abort(reason), delayMs).unref();
   return controller.signal;
 }
 

@@ -97,6 +97,7 @@ describe('a function for HTTP', async () => {
 test('a throw before the answer fails the run, and `cloud` may stand anywhere', async () => {
   const ours = await deployed(
     'exports.f = (req, cloud, res) => res.json(req.body.a.b + (cloud === req.cloud))',
+    { form: 'google' },
   );
   expect(await ours.invoke({ a: { b: 1 } })).toBe(2);
   await expect(ours.ask({})).rejects.toThrow("reading 'b'");
@@ -160,6 +161,7 @@ describe('a function for events', async () => {
   const ofCloudEvent = await deployed(`${LIBRARY}.cloudEvent('f', (event) => ({ event }))`);
   const background = await deployed(
     'exports.f = (message, context, done) => done(null, [message, context, context.eventId])',
+    { form: 'google' },
   );
   const sides = [
     [ofCloudEvent, await framework((event: Loose) => ({ event }), 'cloudevent')],

@@ -68,8 +68,11 @@ test.each(ROWS)('[HOST31] %s', async (name, asked, _, expected) => {
 });
 
 test('unlike the template, it waits for a late `succeed`, and `fail` without a status fails the run', async () => {
-  const late = await deployed(`module.exports = (event, context) =>
-    void setImmediate(() => event.body.a ? context.succeed(event.body) : context.fail('no a'))`);
+  const late = await deployed(
+    `module.exports = (event, context) =>
+    void setImmediate(() => event.body.a ? context.succeed(event.body) : context.fail('no a'))`,
+    { form: 'openfaas' },
+  );
   expect(await late.invoke({ a: 1 })).toEqual({ a: 1 });
   await expect(late.ask({})).rejects.toThrow('no a');
 });
@@ -77,6 +80,7 @@ test('unlike the template, it waits for a late `succeed`, and `fail` without a s
 test('the classic template gives the body as text', async () => {
   const classic = await deployed(
     'module.exports = (context, callback) => callback(undefined, { context })',
+    { form: 'openfaas' },
   );
   expect((await classic.ask(typed('application/json', '{'))).body).toBe('{"context":"{"}');
 });

@@ -99,7 +99,7 @@ const callsBack = (node: Node): boolean =>
   isFunctionNode(node) && (parametersOf(node).length >= HANDLER_PARAMETERS || endsByContext(node));
 
 /** No port can bring a function, so one that calls back is a handler whatever its name. */
-export function mustBeHandler(node: FunctionNode): boolean {
+function mustBeHandler(node: FunctionNode): boolean {
   const third = nameOf(parametersOf(node)[2]);
   const isCalled = (candidate: AnyNode): boolean =>
     candidate.type === 'CallExpression' && isNamed(candidate.callee, third);

@@ -1,7 +1,7 @@
 /**
  * The function that a source has, and the adapter that its artifact needs if it is another platform's.
  */
-import type { AdaptedForm, FunctionForm, FunctionWarning } from '@stormglass/core';
+import type { AdaptedForm, FunctionForm } from '@stormglass/core';
 import type { AnyNode } from 'acorn';
 import type { Signature } from './read-signature.ts';
 
@@ -61,10 +61,8 @@ export interface FoundEntry extends Signature {
   readonly cloud: AnyNode | undefined;
   /** The artifact has this adapter around the function. The signature is then the adapter's. */
   readonly adapter?: AdapterSettings | undefined;
-  /** It has ports, though a page or another server would give the same text another form. */
+  /** Its text is ambiguous, and it has ports because its saved version has. */
   readonly keepsPorts?: boolean | undefined;
-  /** The text leaves its form in doubt. */
-  readonly warning?: FunctionWarning | undefined;
 }
 
 /** A handler always gets `cloud`, in its context. Without such a parameter it counts as the fourth. */

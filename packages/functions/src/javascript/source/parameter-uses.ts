@@ -1,11 +1,11 @@
 /**
- * The uses of one of a function's parameters. A port brings only data, so a call of a method that JSON
- * lacks shows which platform the function was written for.
+ * The uses of one of a function's parameters, from which an adapter learns how its platform calls the
+ * function.
  */
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { nameOf, parametersOf } from './find-entry.ts';
 import type { ModuleExports } from './module-exports.ts';
-import { childrenOf, isFunctionNode, isNamed, keyOf, nodesOf } from './parse-module.ts';
+import { isFunctionNode, isNamed, keyOf, nodesOf } from './parse-module.ts';
 import type { SourceModule } from './source-module.ts';
 
 export interface OwnFunction {
@@ -15,18 +15,6 @@ export interface OwnFunction {
 
 /** How far a parameter is followed into the functions that it is passed to. */
 const CALLS_MAX = 2;
-
-/** The use of the parameter as a whole: in a result, a literal or a calculation. */
-export const VALUE_USE = '(value)';
-
-/** The children of a node that it takes as values. */
-function valuesIn(node: AnyNode): readonly (AnyNode | null | undefined)[] {
-  if (node.type === 'ArrayExpression') return node.elements;
-  if (node.type === 'TemplateLiteral') return node.expressions;
-  if (node.type === 'BinaryExpression') return [node.left, node.right];
-  if (node.type === 'Property') return [node.value];
-  return node.type === 'ReturnStatement' || node.type === 'SpreadElement' ? [node.argument] : [];
-}
 
 /** `a.b` for `name.a.b`; empty for `name` itself; `undefined` for any other expression. */
 function pathOf(node: AnyNode, name: string): string | undefined {
@@ -42,7 +30,7 @@ const keysOf = (pattern: AnyNode): readonly string[] =>
 
 /**
  * Each use as text: `log.info` is read, `log.info()` called, `res=` assigned, `()` is a call of the parameter
- * itself, `fetch(…)` one of a method to which it is passed, and {@link VALUE_USE} its use as a whole.
+ * itself, and `fetch(…)` one of a method to which it is passed.
  *
  * @param position among the parameters beside `cloud`
  */
@@ -70,16 +58,7 @@ export function usesOfParameter(
     return usesOfParameter({ node: other, module: home }, at, exports, seen, depth + 1);
   };
   const inScope = nodesOf(node.body, (one) => !isFunctionNode(one) || !one.params.some(isOwn));
-  const logged = new Set<AnyNode>();
   return [...inScope].flatMap((inner) => {
-    // What a function passes on or logs, as in `log({ event, context })`, is no part of its result.
-    if (inner.type === 'CallExpression')
-      for (const given of inner.arguments.flatMap((argument) =>
-        childrenOf(argument).concat(argument),
-      ))
-        logged.add(given);
-    const values = inner === node.body ? [inner, ...valuesIn(inner)] : valuesIn(inner);
-    if (!logged.has(inner) && values.some((value) => value && isOwn(value))) return VALUE_USE;
     if (inner.type === 'MemberExpression') return use(inner, '');
     if (inner.type === 'AssignmentExpression') return use(inner.left, '=');
     if (inner.type === 'VariableDeclarator')

@@ -3,7 +3,14 @@
  * (docs/guides/other-platforms.md). Only a server can build one, so a page that runs functions does without
  * this.
  */
-import { type AdaptedForm, isAdapted, type Result, succeed } from '@stormglass/core';
+import {
+  type AdaptedForm,
+  askForForm,
+  type FunctionForm,
+  isAdapted,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import {
   chooseExport,
   type ChosenExport,
@@ -17,28 +24,27 @@ import {
   isHandler,
   isWhole,
   listed,
-  mustBeHandler,
   type NamedEntry,
+  nameOf,
   NO_FUNCTION,
   parametersOf,
   refuse,
 } from './find-entry.ts';
-import { ofEventFormat, ofPlatformForm, ofPortsForm } from './form-warnings.ts';
 import { adaptedEntry, type AdapterSettings, type FoundEntry } from './found-entry.ts';
 import { ITSELF, ModuleExports, type Value } from './module-exports.ts';
 import type { OwnFunction } from './parameter-uses.ts';
-import { isFunctionNode, keyOf, placeOf } from './parse-module.ts';
+import { isFunctionNode, keyOf } from './parse-module.ts';
 import {
   formOfObject,
-  guessOf,
+  isInDoubt,
   makerOf,
+  platformsFitting,
   readsFormat1,
   ROUTE_NAME,
   type Shape,
   shapeOf,
-} from './recognise-form.ts';
+} from './possible-forms.ts';
 import { type Registration, registrationsIn } from './registrations.ts';
-import { contradicts, settleForm } from './settle-form.ts';
 import type { SourceModule } from './source-module.ts';
 import {
   addressHeadersOf,
@@ -47,7 +53,6 @@ import {
   listeningAmong,
   routesAmong,
 } from './web-entry.ts';
-import { weighGuess } from './weigh-guess.ts';
 
 const AZURE_TRIGGERS =
   /^(?:http|get|post|put|patch|deleteRequest|timer|storageQueue|serviceBus\w+|event(?:Hub|Grid))$/u;
@@ -146,60 +151,53 @@ interface Search {
   /** The source, and the files that it imports. */
   readonly modules: readonly [SourceModule, ...SourceModule[]];
   readonly named: NamedEntry;
-  /** The source has no function with ports to prefer, so a likeness is enough. */
-  readonly isLenient?: boolean;
 }
 
-function shapeOfExport({ name, value }: ChosenExport, exports: ModuleExports): Shape | undefined {
+/** The forms that an export may have. More than one means that it is ambiguous. */
+function formsOf(
+  chosen: ChosenExport,
+  { exports, modules, named }: Search,
+): readonly FunctionForm[] {
+  const { value } = chosen;
+  const name = isWhole(chosen.name) ? 'default' : chosen.name;
+  if (name === 'fetch') return ['fetch'];
+  if (isExpressApp(value, exports)) return ['google'];
   const own = ownOf(value, exports);
-  return own && shapeOf(isWhole(name) ? 'default' : name, own, exports);
-}
-
-function weighedGuessOf(chosen: ChosenExport, shape: Shape | undefined, search: Search) {
-  const { exports, modules } = search;
-  const guess = shape && guessOf(shape);
-  if (shape === undefined || guess === undefined) return undefined;
-  const isWrapped = chosen.value && !isFunctionNode(exports.follow(chosen.value).node);
-  const evidence = weighGuess(guess, {
-    shape: { ...shape, isWrapped: isWrapped === true },
-    isHandler: isHandler(chosen, exports),
-    texts: modules.map(({ source }) => source),
-  });
-  return { ...guess, evidence };
-}
-
-function formOfFunction(chosen: ChosenExport, shape: Shape | undefined, search: Search) {
-  const guess = weighedGuessOf(chosen, shape, search);
-  const saved = search.named.saved?.form;
-  if (guess === undefined) return undefined;
-  const { form, likeness, evidence } = guess;
-  // A background function has a handler's signature, so it is no reason to change a saved handler.
-  if (
-    likeness === 'background' &&
-    saved?.startsWith('lambda') === true &&
-    isHandler(chosen, search.exports)
-  )
-    return undefined;
-  const isTaken =
-    evidence === 'sign' || evidence === 'both' || saved === form || search.isLenient === true;
-  return isTaken ? form : undefined;
-}
-
-/** `undefined` for the forms that need no adapter. */
-function formOfExport(chosen: ChosenExport, search: Search): AdaptedForm | undefined {
-  const { exports, modules, named } = search;
-  const { name, value } = chosen;
-  if (isExpressApp(value, exports)) return 'google';
-  const shape = shapeOfExport(chosen, exports);
+  const shape = own && shapeOf(own, exports);
   const saved = named.saved?.form;
-  const form = formOfFunction(chosen, shape, search);
-  // A handler may call its event `req`, or be made of another platform's function by a library.
-  const isMade = value !== undefined && !isFunctionNode(exports.follow(value).node);
-  if (form !== undefined && !(/handler$/iu.test(name) && (isMade || form === 'fetch'))) return form;
-  if (isHandler(chosen, exports))
-    return readsFormat1(shape, modules, saved === 'lambda') ? 'lambda-1.0' : undefined;
-  if (shape === undefined && ROUTE_NAME.test(name)) return 'fetch';
-  return shape === undefined && value ? formOfObject(value, exports, modules) : undefined;
+  const mayBeHandler = isHandler(chosen, exports);
+  const ofLambda: readonly FunctionForm[] = readsFormat1(shape, modules, saved === 'lambda')
+    ? ['lambda-1.0', 'lambda']
+    : ['lambda'];
+  if (shape === undefined) {
+    if (mayBeHandler) return ofLambda;
+    return [(value && formOfObject(value, exports)) ?? (ROUTE_NAME.test(name) ? 'fetch' : 'ports')];
+  }
+  const fitting = platformsFitting(name, shape);
+  if (name === 'handler') {
+    // A library may make a handler of another platform's function.
+    const isMade = value !== undefined && !isFunctionNode(exports.follow(value).node);
+    const isOther = /^(?:res|response)$/u.test(shape.second) || shape.first === 'context';
+    return isOther && !isMade ? [...fitting, ...ofLambda] : ofLambda;
+  }
+  if (mayBeHandler || (shape.first === 'event' && fitting.length > 0))
+    return [...ofLambda, ...fitting, 'ports'];
+  const isKept = saved !== undefined && fitting.includes(saved);
+  return isKept || isInDoubt(name, shape) ? [...fitting, 'ports'] : ['ports'];
+}
+
+/** The form of the saved function, if the new version may still have it. */
+function keptFormOf(
+  forms: readonly FunctionForm[],
+  own: OwnFunction | undefined,
+  { saved }: NamedEntry,
+): FunctionForm | undefined {
+  if (saved?.form === 'lambda-1.0' && forms.includes('lambda')) return saved.form;
+  if (saved === undefined || !forms.includes(saved.form)) return undefined;
+  // Other parameters mean other code, such as another platform's in place of a template.
+  const names = own === undefined ? [] : parametersOf(own.node).slice(0, 2).map(nameOf);
+  const hasOtherPorts = saved.form === 'ports' && names.join() !== saved.ports.slice(0, 2).join();
+  return hasOtherPorts ? undefined : saved.form;
 }
 
 function adaptedExport(
@@ -215,13 +213,13 @@ function adaptedExport(
     (form === 'fetch' || form === 'knative') && followed?.node.type === 'ObjectExpression';
   if (
     mayBeObject
-      ? formOfObject(followed, exports, []) !== form
+      ? formOfObject(followed, exports) !== form
       : NO_FUNCTION.test(followed?.node.type ?? '')
   )
     return refuse(`The export \`${name}\` is not what the form ${form} calls.`, value);
   const own = ownOf(method ?? value, exports);
   if (own?.node.generator === true) return refuse(GENERATOR, own);
-  const shape = own && shapeOf(name, own, exports);
+  const shape = own && shapeOf(own, exports);
   if (form === 'azure' && /^bindings\.(?!\w*res(?:ponse)?\b)\w+.*=$/imu.test(shape?.ofFirst ?? ''))
     return refuse(NO_BINDINGS, own);
   const handler = form === 'lambda-1.0' ? handlerOf(chosen, exports) : undefined;
@@ -239,7 +237,7 @@ function adaptedExport(
   return succeed({ ...entry, exportName: isAll ? undefined : exportNameOf(name), isUnexported });
 }
 
-/** Among several exported functions, the only one that has a platform's form. */
+/** Among several exported functions, the only one that may be a platform's. */
 function onlyOfPlatform(module: SourceModule, search: Search): ChosenExport | undefined {
   const [first, second] = Array.from(search.exports.of(module), ([name, value]) => ({
     name,
@@ -248,48 +246,9 @@ function onlyOfPlatform(module: SourceModule, search: Search): ChosenExport | un
   })).filter(
     (chosen) =>
       isExpressApp(chosen.value, search.exports) ||
-      (ownOf(chosen.value, search.exports) !== undefined &&
-        (isHandler(chosen, search.exports) || formOfExport(chosen, search) !== undefined)),
+      (ownOf(chosen.value, search.exports) !== undefined && formsOf(chosen, search)[0] !== 'ports'),
   );
   return second === undefined ? first : undefined;
-}
-
-/** The entry of an export that stays a function with ports or a handler, whatever its text suggests. */
-function plainEntry(chosen: ChosenExport, search: Search): FoundEntry | undefined {
-  const { exports, named } = search;
-  const own = named.form === undefined ? shapeOfExport(chosen, exports) : undefined;
-  if (own === undefined || chosen.value === undefined) return undefined;
-  const isWrapped = !isFunctionNode(exports.follow(chosen.value).node);
-  const shape = { ...own, isWrapped };
-  const looksLikeHandler = isHandler(chosen, exports);
-  const guessed = formOfExport(chosen, search) ?? (looksLikeHandler ? 'lambda' : 'ports');
-  const isAlwaysHandler =
-    chosen.name === 'handler' || (looksLikeHandler && callsBackIn(chosen, exports));
-  const plain = isAlwaysHandler ? 'lambda' : 'ports';
-  if (settleForm(shape, { guessed, plain, saved: named.saved }) === guessed) return undefined;
-  const entry = entryOfExport(chosen, exports, plain);
-  const keepsPorts = plain === 'ports' && (looksLikeHandler || !contradicts(shape, guessed));
-  return entry.ok ? { ...entry.value, keepsPorts } : undefined;
-}
-
-function callsBackIn({ value }: ChosenExport, exports: ModuleExports): boolean {
-  const own = ownOf(value, exports);
-  return own !== undefined && mustBeHandler(own.node);
-}
-
-/** The sentence about a form that the author has not named, and that the text leaves in doubt. */
-function doubtOf(chosen: ChosenExport, entry: FoundEntry, search: Search): string | undefined {
-  const { exports, modules } = search;
-  const shape = shapeOfExport(chosen, exports);
-  const form = entry.adapter?.form ?? (entry.isHandler ? 'lambda' : 'ports');
-  if (form.startsWith('lambda')) {
-    const isBySpelling = readsFormat1(shape, modules, false) && !readsFormat1(shape, modules, true);
-    return isBySpelling ? ofEventFormat(form === 'lambda-1.0') : undefined;
-  }
-  const guess = weighedGuessOf(chosen, shape, search);
-  if (guess?.likeness === undefined || search.isLenient === true) return undefined;
-  if (form === 'ports') return guess.evidence === 'data' ? undefined : ofPortsForm(guess.form);
-  return guess.evidence === 'sign' ? undefined : ofPlatformForm(guess.form);
 }
 
 function listeningEntry({ exports, modules, named }: Search): FoundEntry | undefined {
@@ -320,35 +279,30 @@ export const findAnyEntry: EntryFinder = (module, files, named) => {
   const mayBeRoutes =
     !usual.ok && named.export === undefined && (named.form ?? 'fetch') === 'fetch';
   const [route] = mayBeRoutes ? routesAmong(all, exports) : [];
-  if (route !== undefined) return adaptedExport('fetch', route, search);
-  const lenient = { ...search, isLenient: true };
-  const onlyIn = (attempted: Search) =>
-    named.export === undefined ? onlyOfPlatform(module, attempted) : undefined;
-  const evident = usual.ok ? usual.value : onlyIn(search);
-  const chosen = evident ?? onlyIn(lenient);
+  const other = () => (named.export === undefined ? onlyOfPlatform(module, search) : undefined);
+  const chosen = usual.ok ? usual.value : (route ?? other());
   if (chosen === undefined) {
     const app = [...all.values()].find((value) => LISTENS.test(makerOf(value, exports)));
     return app === undefined && !usual.ok ? usual : refuse(NO_SERVER, app);
   }
-  if (chosen.value && named.form === undefined && LISTENS.test(makerOf(chosen.value, exports)))
+  if (named.form !== undefined) return entryInForm(named.form, chosen, search);
+  if (chosen.value && LISTENS.test(makerOf(chosen.value, exports)))
     return refuse(NO_SERVER, chosen.value);
-  const taken = evident === undefined ? lenient : search;
-  const plain = usual.ok ? plainEntry(chosen, search) : undefined;
-  const found = plain === undefined ? entryInForm(chosen, taken) : succeed(plain);
+  const forms = formsOf(chosen, search);
   const own = ownOf(chosen.value, exports);
-  if (!found.ok || own === undefined || named.form !== undefined) return found;
-  const detail = doubtOf(chosen, found.value, taken);
-  if (detail === undefined) return found;
-  const { file } = own.module;
-  const warning = { detail, ...(file !== undefined && { file }), ...placeOf(own.node) };
-  return succeed({ ...found.value, warning });
+  const isAmbiguous = forms.length > 1;
+  const form = keptFormOf(forms, own, named) ?? (isAmbiguous ? undefined : forms[0]);
+  if (form === undefined) return refuse(askForForm(forms), own);
+  const found = entryInForm(form, chosen, search);
+  return found.ok && isAmbiguous && form === 'ports'
+    ? succeed({ ...found.value, keepsPorts: true })
+    : found;
 };
 
-function entryInForm(chosen: ChosenExport, search: Search): Result<FoundEntry> {
-  const { exports, modules, named } = search;
-  const form = named.form ?? formOfExport(chosen, search);
+function entryInForm(form: FunctionForm, chosen: ChosenExport, search: Search): Result<FoundEntry> {
+  const { exports, modules } = search;
   const members =
-    chosen.value && form === undefined ? membersOf(exports.follow(chosen.value)) : undefined;
+    chosen.value && form === 'ports' ? membersOf(exports.follow(chosen.value)) : undefined;
   const trigger = ['queue', 'email', 'tail'].find((name) => members?.has(name));
   if (trigger !== undefined)
     return refuse(

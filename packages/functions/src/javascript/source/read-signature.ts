@@ -1,7 +1,7 @@
 /**
  * Reads a function's ports from its parameters. A default value makes a port optional.
  */
-import { fail, type Parameter, type Result, succeed } from '@stormglass/core';
+import { fail, type Parameter, parameterTypes, type Result, succeed } from '@stormglass/core';
 import type { Function as FunctionNode, Pattern } from 'acorn';
 import { placeOf } from './parse-module.ts';
 
@@ -22,6 +22,20 @@ function refuse(pattern: Pattern): Result<never> {
   return fail({ type: 'unsupported-signature', detail, ...placeOf(pattern) });
 }
 
+/** An annotation of simple names, up to the parameter's default or its end. */
+const ANNOTATION = /^\s*\??\s*:([\w\s|<>[\]]+)(?:[,)]|=(?!>))/u;
+
+/** The type of a parameter that may otherwise only be `null` or `undefined`. */
+function typeOf(afterName: string): Parameter['type'] {
+  const annotation = ANNOTATION.exec(afterName.replaceAll(/\/\*[^]*?\*\/|\/\/.*/gu, ''))?.[1] ?? '';
+  const [only, ...others] = annotation
+    .replaceAll(/\breadonly\b|\s/gu, '')
+    .replaceAll(/(?:Readonly)?Array<(\w+)>/gu, '$1[]')
+    .split('|')
+    .filter((member) => !['', 'null', 'undefined'].includes(member));
+  return others.length === 0 ? parameterTypes.find((type) => type === only) : undefined;
+}
+
 /** `source` is the text before type erasure, where `name?: type` also marks a parameter as optional. */
 export function readSignature(node: FunctionNode, source: string): Result<Signature> {
   const parameters: Parameter[] = [];
@@ -32,7 +46,10 @@ export function readSignature(node: FunctionNode, source: string): Result<Signat
     if (target.name === CLOUD) cloudPosition = position;
     else {
       const hasDefault = target !== pattern || /^\s*\?/u.test(source.slice(target.end));
-      parameters.push({ name: target.name, required: !hasDefault });
+      const type = typeOf(
+        source.slice(target.end, node.params[position + 1]?.start ?? node.body.start),
+      );
+      parameters.push({ name: target.name, required: !hasDefault, ...(type && { type }) });
     }
   }
   return succeed({ parameters, cloudPosition });

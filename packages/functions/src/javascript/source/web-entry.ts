@@ -14,7 +14,7 @@ import type { AdapterSettings } from './found-entry.ts';
 import { type Exports, ITSELF, type ModuleExports, type Value } from './module-exports.ts';
 import { isFunctionNode, keyOf, nodesOf, textOf } from './parse-module.ts';
 import { type Listening, listeningIn } from './platform-globals.ts';
-import { ROUTE_NAME, type Shape } from './recognise-form.ts';
+import { ROUTE_NAME, type Shape } from './possible-forms.ts';
 import type { SourceModule } from './source-module.ts';
 
 /** The headers in which platforms give the caller's address. */

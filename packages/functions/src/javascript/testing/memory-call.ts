@@ -18,6 +18,9 @@ import type { MemoryKeys } from './memory-keys.ts';
 import type { MemoryRun } from './memory-run.ts';
 import { answerQuery } from './memory-queries.ts';
 
+// A test may replace the global one.
+const { setImmediate } = globalThis;
+
 export type Callee = (values: Record<string, unknown>, cloud: unknown) => unknown;
 
 interface StartedRun {
@@ -183,6 +186,8 @@ export class MemoryCall {
         // Off the caller's stack, or the bridge would take its updates for the caller's.
         await Promise.resolve();
         const result = encode('The result', await callee(decoded(values), cloud));
+        // As on a server, reads and writes that the callee has not awaited are a part of its call.
+        await new Promise((resolve) => setImmediate(resolve));
         // A server too runs callees again that have updated one key side by side.
         if (isStale()) continue;
         const failure = keep();

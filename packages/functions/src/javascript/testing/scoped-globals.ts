@@ -8,6 +8,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { userConsole } from '../bridge/console.ts';
 import { enterSlot } from '../bridge/host.ts';
 import { standIn } from '../node-modules/http.ts';
+import type { NodeTimer } from './node-work.ts';
 import { callScope, type CallScope } from './slots.ts';
 
 const diverted = new WeakSet<object>();
@@ -54,9 +55,49 @@ const scopedConsole = Object.fromEntries(
   ]),
 );
 
+/** Node's own timers, which also count as work of the call that sets them. */
+function scopedTimers(kind: 'Timeout' | 'Interval' | 'Immediate') {
+  const [setName, clearName] = [`set${kind}`, `clear${kind}`] as const;
+  const clear = (timer: NodeTimer): void => {
+    Reflect.apply(globalThis[clearName], undefined, [timer]);
+    callScope.getStore()?.work.removeTimer(timer);
+  };
+  const set = (callback: (...values: unknown[]) => void, ...rest: unknown[]): NodeTimer => {
+    const work = callScope.getStore()?.work;
+    const fire = (...values: unknown[]): void => {
+      if (kind !== 'Interval') work?.removeTimer(timer);
+      callback(...values);
+    };
+    const timer: NodeTimer = Reflect.apply(globalThis[setName], undefined, [fire, ...rest]);
+    work?.addTimer(timer, () => clear(timer));
+    return timer;
+  };
+  return { [setName]: set, [clearName]: clear };
+}
+
+/** Node's `crypto.subtle` works on other threads, so the call has to know when it is at work. */
+function followingPromises<Target extends object>(target: Target): Target {
+  return new Proxy(target, {
+    get(_, name) {
+      const member: unknown = Reflect.get(target, name);
+      if (member === crypto.subtle) return followingPromises(crypto.subtle);
+      if (typeof member !== 'function') return member;
+      return (...values: unknown[]): unknown => {
+        const result: unknown = Reflect.apply(member, target, values);
+        const work = callScope.getStore()?.work;
+        return result instanceof Promise && work !== undefined ? work.follow(result) : result;
+      };
+    },
+  });
+}
+
 /** The globals that differ in a function's own files. */
 export const scopedGlobals = (env: unknown): Readonly<Record<string, unknown>> => ({
   Date: ScopedDate,
+  ...scopedTimers('Timeout'),
+  ...scopedTimers('Interval'),
+  ...scopedTimers('Immediate'),
+  crypto: followingPromises(crypto),
   console: scopedConsole,
   process: Object.create(process, { env: { value: env } }),
 });

@@ -5,6 +5,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { NAME_PATTERN, unsignedPlaceholderOf } from '@stormglass/core';
 import type { ReadableSecrets } from '@stormglass/runtime';
 import { connectHost, type DirectReply, type Operation } from '../bridge/host.ts';
+import { forgetCall } from '../bridge/left-work.ts';
+import type { NodeWork } from './node-work.ts';
 import { guardCryptography } from './guard-cryptography.ts';
 
 export interface SlotOwner {
@@ -20,6 +22,7 @@ export interface CallScope {
   readonly secrets: ReadableSecrets | undefined;
   readonly nowMs: () => number;
   readonly fetch: typeof fetch;
+  readonly work: NodeWork;
 }
 
 /** Has a value only in the functions of `testFolder`. */
@@ -51,4 +54,7 @@ export function openSlot(owner: SlotOwner): number {
   return lastSlot;
 }
 
-export const closeSlot = (slot: number): void => void owners.delete(slot);
+export function closeSlot(slot: number): void {
+  owners.delete(slot);
+  forgetCall(slot);
+}

@@ -12,18 +12,20 @@ import type {
   Outcome,
   Timers,
 } from '@stormglass/runtime';
-import { deliver, install, start } from '../bridge/entries.ts';
-import { type DirectReply, dropTicket } from '../bridge/host.ts';
+import { deliver, install, start, watchReturn } from '../bridge/entries.ts';
+import { type DirectReply, dropTicket, leftWork } from '../bridge/host.ts';
 import { announceCall } from '../bridge/module-forms.ts';
 import { refusalType } from '../bridge/refusal.ts';
 import { thrownText } from '../bridge/thrown.ts';
 import { directReply, parseRequest, replyTexts } from '../calls/cloud-codec.ts';
 import { runIdOf } from '../calls/form-settings.ts';
+import { outcomeAfterWork } from '../calls/left-work.ts';
 import { logLine, takesLogLines } from '../calls/log-line.ts';
-import { settledOutcome, timeoutFailure } from '../calls/outcomes.ts';
+import { settledOutcome, timeoutFailure, unfinishedFailure } from '../calls/outcomes.ts';
 import { parseThrown } from '../calls/thrown-error.ts';
 import { withoutSecrets } from '../../pool/readable-secrets.ts';
 import type { Entry } from './folder-function.ts';
+import { NodeWork } from './node-work.ts';
 import { divertGlobals } from './scoped-globals.ts';
 import { callScope, closeSlot, newTicket, openSlot } from './slots.ts';
 import { readFetchRequest, responseOf, readResult } from './web-messages.ts';
@@ -31,7 +33,7 @@ import { Refusals } from '../calls/refusals.ts';
 import { callOriginOf } from '../bridge/call-key.ts';
 
 // A test may replace the global ones.
-const { setTimeout, clearTimeout } = globalThis;
+const { setTimeout, clearTimeout, setImmediate } = globalThis;
 
 export interface TestTime extends Pick<Timers, 'after'> {
   readonly nowMs: () => number;
@@ -56,7 +58,10 @@ class TestCall {
   /** The unanswered requests. Without one, the call is at work, and holds the clock. */
   readonly #tickets = new Set<number>();
   readonly #stopTimers: () => void;
+  readonly #work: NodeWork;
   #release: (() => void) | undefined;
+  /** The function's outcome, while the call waits for the rest of its work. */
+  #returned: Outcome | undefined;
   #refusals: Refusals | undefined;
   #logLines = 0;
   #isOver = false;
@@ -67,14 +72,14 @@ class TestCall {
     this.#listener = listener;
     this.#slot = openSlot({
       request: (operation, values) => this.#request(parseRequest(operation, values)),
-      log: (level, text) => {
-        this.#logLines = logLine({ call, listener }, this.#logLines, level, text);
-        return takesLogLines(this.#logLines);
-      },
+      log: this.#log,
       settle: (tag, texts) => this.#settle(tag, texts),
     });
-    const failure = timeoutFailure(call.definition);
-    const timeOut = (): void => this.#finish({ status: 'failed', failure });
+    this.#work = new NodeWork(this.#slot, () => this.#endIfDone());
+    const timeOut = (): void => {
+      const explain = this.#returned === undefined ? timeoutFailure : unfinishedFailure;
+      this.#finish({ status: 'failed', failure: explain(call.definition) });
+    };
     const cancel = options.time.after(this.#leftMs, timeOut);
     // A call that hangs holds the test's clock, so its time is measured on the real one too.
     const timer = setTimeout(timeOut, this.#leftMs);
@@ -92,9 +97,19 @@ class TestCall {
   begin(): void {
     const { secrets } = this.#call;
     const { nowMs } = this.#options.time;
+    const work = this.#work;
     divertGlobals();
     callScope
-      .run({ slot: this.#slot, secrets, nowMs, fetch: this.#fetch }, () => this.#run())
+      .run(
+        {
+          slot: this.#slot,
+          secrets,
+          nowMs,
+          work,
+          fetch: (...input) => work.follow(this.#fetch(...input)),
+        },
+        () => this.#run(),
+      )
       .catch((error: unknown) => this.#settle('threw', [thrownText(error), refusalType(error)]));
   }
 
@@ -103,14 +118,38 @@ class TestCall {
     closeSlot(this.#slot);
     for (const ticket of this.#tickets) dropTicket(ticket);
     this.#stopTimers();
+    this.#work.dropTimers();
     this.#noteWork();
+  }
+
+  readonly #log = (level: string, text: string): boolean => {
+    const owner = { call: this.#call, listener: this.#listener };
+    this.#logLines = logLine(owner, this.#logLines, level, text);
+    return takesLogLines(this.#logLines);
+  };
+
+  /** Decides in a task of its own, by which time the call's microtasks have run. */
+  #endIfDone(): void {
+    const returned = this.#returned;
+    if (returned === undefined || this.#isOver) return;
+    const release = this.#options.time.hold();
+    setImmediate(() => {
+      const flags = this.#isOver ? 0 : leftWork(this.#slot, 'late') | this.#work.flags;
+      const outcome = outcomeAfterWork(this.#call.definition, returned, flags, this.#log);
+      if (outcome !== undefined) this.#finish(outcome);
+      release();
+    });
   }
 
   async #run(): Promise<void> {
     const { id, definition, arguments: texts } = this.#call;
     const [own, cloudPosition] = await this.#options.entryOf(definition);
     if (this.#isOver) return;
-    install(async (...values) => readResult(await own(...values)), cloudPosition);
+    install(async (...values) => {
+      const result = own(...values);
+      if (!definition.isHandler) watchReturn(this.#slot, result);
+      return readResult(await result);
+    }, cloudPosition);
     announceCall(runIdOf(id), this.#leftMs, this.#options.time.nowMs);
     start(this.#slot, id, callOriginOf(this.#call), ...texts);
   }
@@ -134,6 +173,7 @@ class TestCall {
       if (!this.#tickets.delete(ticket)) return;
       this.#noteWork();
       later(reply, ticket);
+      this.#endIfDone();
     };
     if (!this.#isOver) this.#outside(() => this.#listener.request(request, take));
     if (answer !== undefined) return answer;
@@ -172,7 +212,11 @@ class TestCall {
 
   #settle(tag: string, texts: readonly (string | undefined)[]): void {
     const outcome = settledOutcome(this.#call.definition, this.#refusals, tag, texts);
-    if (outcome.status !== 'failed' || outcome.failure.error === undefined) this.#finish(outcome);
+    if (outcome.status === 'returned') {
+      this.#returned = outcome;
+      this.#endIfDone();
+    } else if (outcome.status !== 'failed' || outcome.failure.error === undefined)
+      this.#finish(outcome);
     else {
       // The frames have the paths of the real files, which a server's stack does not know.
       const error = { ...outcome.failure.error, stack: parseThrown(texts[0] ?? '').stack };

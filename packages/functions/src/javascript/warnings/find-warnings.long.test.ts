@@ -1,10 +1,18 @@
+import { functionForms, type FunctionWarning } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import { type FunctionSource, planFunction } from '../host/analyze-function.ts';
 
-function warningsOf(source: string, more: Partial<FunctionSource> = {}) {
+/** An ambiguous source gets the first form that its refusal offers. */
+function warningsOf(
+  source: string,
+  more: Partial<FunctionSource> = {},
+): readonly FunctionWarning[] {
   const planned = planFunction({ name: 'f', source, version: 1, env: { TEXT: 'a' }, ...more });
-  if (!planned.ok) throw new Error(planned.failure.detail);
-  return planned.value.definition.warnings ?? [];
+  if (planned.ok) return planned.value.definition.warnings ?? [];
+  const offered = /studio: "(\w+)"/u.exec(planned.failure.detail)?.[1];
+  const form = functionForms.find((one) => one === offered);
+  if (form === undefined) throw new Error(planned.failure.detail);
+  return warningsOf(source, { ...more, form });
 }
 
 const worker = (body: string, before = ''): string =>
@@ -82,7 +90,7 @@ test.each([
     'stream is empty',
     'export const config = { api: { bodyParser: false } }; export default (req, res) => res.end()',
   ],
-  ['has no auth', 'exports.a = (event, context) => [context.eventId, context.auth.uid]'],
+  ['has no auth', 'exports.a = (message, context) => [context.eventId, context.auth.uid]'],
   ['has no sendFile', 'exports.a = (req, res) => res.status(200) && res.sendFile("a")'],
   ['cannot import fs', 'exports.handler = () => require("fs").readFileSync("a")'],
   ["Cloudflare's own", worker('await import("cloudflare:sockets")')],

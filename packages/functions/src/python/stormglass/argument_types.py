@@ -23,8 +23,7 @@ from .declarations import Annotations, is_typed
 from .errors import ArgumentError
 from .output import write_line
 
-# Takes a value, and a list for the remarks on values that it passes on although they have another type.
-Convert = Callable[[Any, list[str]], Any]
+Convert = Callable[[Any], Any]
 
 _NUMBER = r"[+-]?(?:[0-9]+\.?[0-9]*|\.[0-9]+)(?:[eE][+-]?[0-9]+)?"
 _WORDS = {
@@ -50,22 +49,21 @@ def _unfit(kind: Any, value: object) -> _UnfitError:
     return _UnfitError(f"takes {getattr(kind, '__name__', kind)}, not {value!r:.60}")
 
 
-def _at(step: object, convert: Convert, value: Any, remarks: list[str]) -> Any:
+def _at(step: object, convert: Convert, value: Any) -> Any:
     try:
-        return convert(value, remarks)
+        return convert(value)
     except _UnfitError as error:
         error.path = f"[{step!r}]{error.path}"
         raise
 
 
-def _unchanged(value: Any, _remarks: list[str]) -> Any:
+def _unchanged(value: Any) -> Any:
     return value
 
 
-def _passed_on(value: Any, kind: Any, remarks: list[str]) -> Any:
+def _none_or_unfit(value: Any, kind: Any) -> None:
     if value is not None:
-        remarks.append(f"{value.__class__.__name__} in place of {kind.__name__}")
-    return value
+        raise _unfit(kind, value)
 
 
 def _spelt(pattern: str, text: str) -> str:
@@ -104,7 +102,7 @@ def _parser_of(kind: Any) -> Callable[[str], Any] | None:
 def _of_scalar(kind: Any, parse: Callable[[str], Any]) -> Convert:
     fitting = (kind, int) if kind is float else kind
 
-    def convert(value: Any, remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         if value is None or isinstance(value, fitting):
             return value
         given = value.__class__
@@ -113,10 +111,9 @@ def _of_scalar(kind: Any, parse: Callable[[str], Any]) -> Convert:
                 return parse(str(value).strip())
             except (ValueError, KeyError, ArithmeticError):
                 raise _unfit(kind, value) from None
-        # A name that a query or a form repeats gives a list of texts.
-        if given is list and kind is not str and {one.__class__ for one in value} == {str}:
-            raise _unfit(kind, value)
-        return _passed_on(value, kind, remarks)
+        if kind is bool and given is int and value in (0, 1):
+            return bool(value)
+        raise _unfit(kind, value)
 
     return convert
 
@@ -124,7 +121,7 @@ def _of_scalar(kind: Any, parse: Callable[[str], Any]) -> Convert:
 def _of_choices(choices: list[tuple[Any, Any]]) -> Convert:
     """Each choice has the value that stands for it, and then itself."""
 
-    def convert(value: Any, _remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         for plain, choice in choices:
             if plain == value:
                 return choice
@@ -143,28 +140,19 @@ def _of_union(members: list[Any], scope: dict[str, Any]) -> Convert:
     if _unchanged in converters:
         return _unchanged
 
-    def convert(value: Any, remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         if value is None or value.__class__ in kinds:
             return value
         # A form sends an empty text for a field that was left blank.
         if value.__class__ is str and not value and _NONE in kinds:
             return None
-        loose: list[tuple[Any, list[str]]] = []
         errors: list[_UnfitError] = []
         for one in converters:
-            own: list[str] = []
             try:
-                converted = one(value, own)
+                return one(value)
             except _UnfitError as error:
                 errors.append(error)
-                continue
-            if not own:
-                return converted
-            loose.append((converted, own))
-        if not loose:
-            raise errors[0]
-        remarks += loose[0][1]
-        return loose[0][0]
+        raise errors[0]
 
     return convert
 
@@ -175,15 +163,15 @@ def _of_collection(kind: Any, members: tuple[Any, ...], scope: dict[str, Any]) -
     fitting = {one for one in (int, float, str, bool) if not is_fixed and members[:1] == (one,)}
     fitting |= {int} if float in fitting else set[type]()
 
-    def convert(value: Any, remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         # A name that a query has only once gives a string.
         items: Any = ([value] if value else []) if value.__class__ is str else value
         if items.__class__ is not list:
-            return _passed_on(value, kind, remarks)
+            return _none_or_unfit(value, kind)
         if is_fixed and len(items) != len(converters):
             raise _unfit(f"{len(converters)} items", value)
         if converters != [_unchanged] and not set(map(type, items)) <= fitting:
-            items = [_at(at, converters[at * is_fixed], one, remarks) for at, one in enumerate(items)]
+            items = [_at(at, converters[at * is_fixed], one) for at, one in enumerate(items)]
         try:
             return kind(items)
         except TypeError:
@@ -195,10 +183,10 @@ def _of_collection(kind: Any, members: tuple[Any, ...], scope: dict[str, Any]) -
 def _of_dict(key_kind: Any, value_kind: Any, scope: dict[str, Any]) -> Convert:
     to_key, to_value = _converter_of(key_kind, scope), _converter_of(value_kind, scope)
 
-    def convert(value: Any, remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         if value.__class__ is not dict:
-            return _passed_on(value, dict, remarks)
-        converted = {to_key(key, remarks): _at(key, to_value, one, remarks) for key, one in value.items()}
+            return _none_or_unfit(value, dict)
+        converted = {to_key(key): _at(key, to_value, one) for key, one in value.items()}
         if len(converted) < len(value):
             raise _UnfitError("has two keys that convert to the same value")
         return converted
@@ -215,7 +203,7 @@ def _of_dataclass(kind: Any) -> Convert:
     # Filled at the first value, since a class may contain itself.
     converters: dict[str, Convert] = {}
 
-    def convert(value: Any, remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         if value is None:
             return None
         if value.__class__ is not dict:
@@ -227,7 +215,7 @@ def _of_dataclass(kind: Any) -> Convert:
         for name in required:
             if name not in value and fields[name].init:
                 raise _UnfitError(f"takes {kind.__name__}, which needs the field {name!r}")
-        given = {name: _at(name, converters[name], one, remarks) for name, one in value.items()}
+        given = {name: _at(name, converters[name], one) for name, one in value.items()}
         made = kind(**{name: one for name, one in given.items() if fields[name].init})
         for name in given:
             if not fields[name].init:
@@ -240,7 +228,7 @@ def _of_dataclass(kind: Any) -> Convert:
 def _of_model(kind: Any) -> Convert:
     validate = getattr(kind, "model_validate", None) or kind.parse_obj
 
-    def convert(value: Any, _remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         try:
             return None if value is None else validate(value)
         except ValueError as error:
@@ -269,7 +257,7 @@ def _resolved(annotation: Any, scope: dict[str, Any]) -> Any:
 def _lazily(annotation: Any, scope: dict[str, Any]) -> Convert:
     """For a type that may contain itself."""
     converter = functools.cache(lambda: _converter_of(annotation, scope))
-    return lambda value, remarks: converter()(value, remarks)
+    return lambda value: converter()(value)
 
 
 def _converter_of(annotation: Any, scope: dict[str, Any]) -> Convert:
@@ -333,7 +321,7 @@ def _with_warning(name: str, annotation: Any, scope: dict[str, Any]) -> Convert:
         for one in kinds
     )
 
-    def convert(value: Any, _remarks: list[str]) -> Any:
+    def convert(value: Any) -> Any:
         if is_made and value is not None and not isinstance(value, tuple(kinds)):
             got = f"{value.__class__.__name__} in place of {kinds[0].__name__}"
             write_line(
@@ -347,9 +335,9 @@ def _with_warning(name: str, annotation: Any, scope: dict[str, Any]) -> Convert:
 def _as_sent(name: str, convert: Convert) -> Convert:
     """Passes every value on. If `convert` would change or refuse it, the log says so."""
 
-    def check(value: Any, remarks: list[str]) -> Any:
+    def check(value: Any) -> Any:
         try:
-            converted = convert(value, remarks)
+            converted = convert(value)
             # `==` of an array is no truth value, and a list compares its members by identity first.
             if converted is value or (value.__class__ is list and converted == value):
                 return value
@@ -393,18 +381,13 @@ def converter_for(
     def convert(values: dict[str, Any], is_of_endpoint: bool) -> dict[str, Any]:
         converted = dict(values)
         for name in [name for name in values if name in annotations]:
-            remarks: list[str] = []
             try:
-                converted[name] = converter_of(name, is_of_endpoint)(values[name], remarks)
+                converted[name] = converter_of(name, is_of_endpoint)(values[name])
             except _UnfitError as error:
                 if values[name].__class__ is not str or values[name] or name not in defaults:
                     raise ArgumentError(f"The parameter {name}{error.path} {error}.", name) from None
                 # The field of a form was left blank.
                 del converted[name]
-            if remarks:
-                write_line(
-                    "warn", f"The parameter {name} received {remarks[0]}, which is passed on as it is."
-                )
         return converted
 
     return convert

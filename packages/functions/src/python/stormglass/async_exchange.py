@@ -27,6 +27,10 @@ _SILENCE_S = 2
 _waiting: set[AsyncExchange] = set()
 
 
+def is_any_open() -> bool:
+    return any(exchange._is_sent for exchange in list(_waiting))  # pyright: ignore[reportPrivateUsage]
+
+
 def end_all() -> None:
     """A thread that still waited at the end of its call would cost the instance."""
     for exchange in list(_waiting):

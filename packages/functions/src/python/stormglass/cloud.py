@@ -297,7 +297,11 @@ class Cloud:
 
     def _ask(self, method: str, *arguments: object) -> builtins.list[builtins.list[Any]]:
         if self._wire is None:
-            raise CloudError("This call has ended.", "cancelled")
+            raise CloudError(
+                "This `cloud` belongs to a call that has ended. Do not keep it in a module variable "
+                "or a cached client: each call gets its own.",
+                "cancelled",
+            )
         return values_of(self._wire.ask(method, *arguments))
 
     def _one(self, method: str, *arguments: object, default: Any = None) -> Any:

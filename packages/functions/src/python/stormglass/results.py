@@ -15,6 +15,7 @@ from .errors import CloudError
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
 
+    from .left_work import LeftWork
     from .wire import Wire
 
 _BODY_BYTES_MAX = 16 * 2**20
@@ -38,15 +39,14 @@ def _run(awaitable: Awaitable[Any]) -> Any:
     return _loop.run_until_complete(awaitable)
 
 
-def cancel_tasks() -> int:
-    """Returns how many tasks the call has left. They would otherwise go on in the next call."""
+def cancel_tasks() -> None:
+    """The tasks that a call has left would otherwise go on in the next call."""
     if _loop is None or _loop.is_closed():
-        return 0
+        return
     asyncio = sys.modules["asyncio"]
     tasks = [task for task in asyncio.all_tasks(_loop) if task.cancel()]
     if tasks:
         _run(asyncio.gather(*tasks, return_exceptions=True))
-    return len(tasks)
 
 
 def awaited(result: Any) -> Any:
@@ -141,9 +141,24 @@ def _respond(response: dict[str, Any], wire: Wire) -> dict[str, Any]:
     return {**head, "body": binascii.b2a_base64(whole, newline=False).decode(), "isBase64Encoded": True}
 
 
-def finish(result: Any, wire: Wire) -> Any:
+def finish(result: Any, wire: Wire, work: LeftWork) -> Any:
+    """Returns when the function and the work that it has left are done."""
+
+    async def until_return(awaitable: Awaitable[Any]) -> Any:
+        value = await awaitable
+        # Tasks go on until the loop has stopped.
+        work.note_return(_loop)
+        return value
+
+    value = _run(until_return(result)) if hasattr(result.__class__, "__await__") else result
+    value = _drained(value, wire)
+    if not wire.is_inherited:
+        work.finish(_loop)
+    return value
+
+
+def _drained(result: Any, wire: Wire) -> Any:
     """The worker streams a generator's values, or collects them. It says when the caller has left."""
-    result = awaited(result)
     if result.__class__ is dict and "statusCode" in result:
         is_in_parts = any(hasattr(result.get("body"), step) for step in ("__next__", "__anext__"))
         return _respond(result, wire) if is_in_parts else result

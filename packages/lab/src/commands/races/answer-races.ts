@@ -7,6 +7,12 @@ import { allLevels, isKey } from '@stormglass/core';
 import { callInIsolate } from '../call-in-isolate.ts';
 import type { RaceFindings } from '../isolated/find-races.ts';
 import { type BuildFunction, Folder, type FolderBundle } from './folder-program.ts';
+import {
+  type FolderAnswer,
+  type Searched,
+  searchFolder,
+  type Surroundings,
+} from './folder-search.ts';
 import { type Overrides, buildPairings, planOf } from './race-plan.ts';
 import {
   BUDGET_MAX,
@@ -39,7 +45,7 @@ interface RacePorts {
 type Refused = { readonly problem: RaceProblem };
 
 /** An answer for each question, or the refusal of all. */
-type RaceAnswer = { readonly answers: readonly (RaceVerdict | Refused)[] } | Refused;
+type RaceAnswer = { readonly answers: readonly (RaceVerdict | Refused | FolderAnswer)[] } | Refused;
 
 function responsesOf({ responses }: RaceOptions): Overrides['responses'] {
   if (responses === undefined) return undefined;
@@ -76,13 +82,18 @@ const allowedOf = ({ allow }: RaceOptions): BlindSpot[] =>
     throw wrongUsage(`--allow takes some of ${blindSpot.options.join(', ')}, not '${name}'.`);
   });
 
-async function answer(
+/** @param surroundings present if the search is one of the whole folder's */
+async function search(
   folder: Folder,
   question: Question,
   options: RaceOptions,
   { lab, nowMs, onProgress }: RacePorts,
-): Promise<RaceVerdict> {
-  const plan = planOf(folder, question, overridesOf(options, nowMs));
+  surroundings?: Surroundings,
+): Promise<Searched> {
+  const given = overridesOf(options, nowMs);
+  const data = new Map([...(surroundings?.data ?? []), ...given.data].map((one) => [one.key, one]));
+  const responses = given.responses ?? surroundings?.responses;
+  const plan = planOf(folder, question, { ...given, data: [...data.values()], responses });
   const budget = budgetOf(options);
   const subject = question.kind === 'file' ? question.file : question.main.name;
   // Only a run shows which names the code calls. Each round adds some of the folder's, so the rounds end.
@@ -106,10 +117,22 @@ async function answer(
     if (!called.ok) throw unplayable(called.failure.detail);
     const findings = called.value;
     if (findings.kind === 'searched') {
-      const givenKeys = options.data.map(({ key }) => key);
+      const givenKeys = surroundings ? undefined : options.data.map(({ key }) => key);
       const allowed = allowedOf(options);
-      const isStrict = options.strict === true;
-      return verdictOf({ plan, pairings, findings, givenKeys, allowed, isStrict, budget, folder });
+      const { isStrict } = options;
+      return {
+        verdict: verdictOf({
+          plan,
+          pairings,
+          findings,
+          givenKeys,
+          allowed,
+          isStrict,
+          budget,
+          folder,
+        }),
+        coverages: findings.trials.flatMap(({ result }) => result?.coverage ?? []),
+      };
     }
     for (const name of findings.callees) plan.program.addCallee(name);
   }
@@ -136,6 +159,11 @@ export async function answerRaces(
   const folder = new Folder(bundle, request.entries, ports.build);
   const answers: (RaceVerdict | Refused)[] = [];
   for (const question of request.questions)
-    answers.push(await answer(folder, question, request, ports).catch(refusedBy));
-  return { answers };
+    answers.push(
+      await search(folder, question, request, ports).then(({ verdict }) => verdict, refusedBy),
+    );
+  if (request.searchesFolder !== true) return { answers };
+  return searchFolder(folder, request.questions, (question, surroundings) =>
+    search(folder, question, request, ports, surroundings),
+  ).then((ofFolder) => ({ answers: [...answers, ...ofFolder] }), refusedBy);
 }

@@ -11,7 +11,7 @@ import {
   targetName,
 } from '@stormglass/contract/lab';
 import { namesText } from '@stormglass/contract/text/phrases';
-import { type ConsistencyLevel, must } from '@stormglass/core';
+import { type ConsistencyLevel, DEFAULT_LEVEL, must, ownMemberOf } from '@stormglass/core';
 import { migrateExperiment } from '@stormglass/migrations';
 import { programOf } from '../../races/experiment-program.ts';
 import { alone, ownPairings, type Pairing, pairingOf } from '../../races/pairings.ts';
@@ -22,12 +22,10 @@ import { type NamedCall, type Question, unreadable, wrongUsage } from './race-re
 import {
   atEachLevel,
   type LevelOrigin,
-  SERVER_LEVEL,
+  statedLevelOf,
   targetPath,
   triggerLevels,
 } from './run-levels.ts';
-
-const DEFAULT_LEVEL: ConsistencyLevel = 'causal';
 
 /** The checked options of the command. */
 export type Overrides = Pick<Experiment, 'data' | 'rule' | 'responses'> & {
@@ -60,7 +58,7 @@ export interface RacePlan {
 type PlanWithoutLevels = Omit<RacePlan, 'levels'>;
 
 /** @param subject begins the message */
-function checkedExperiment(input: unknown, subject: string): Experiment {
+export function checkedExperiment(input: unknown, subject: string): Experiment {
   const parsed = experimentSchema.safeParse(input);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
@@ -92,9 +90,6 @@ function argumentsOf(folder: Folder, target: RunTarget, call: NamedCall): LabRun
   );
 }
 
-const ownLevelOf = ({ dags }: Folder, { dag }: RunTarget): ConsistencyLevel | undefined =>
-  dag === undefined ? undefined : dags.get(dag)?.consistency;
-
 /** One for each other run, or else one with a second run of the first. */
 function oneRivalEach(experiment: Experiment): Pairing[] {
   if (experiment.runs.length === 0) return ownPairings(experiment);
@@ -118,7 +113,7 @@ function planOfCalls(
       name: 'run2',
       target,
       arguments: argumentsOf(folder, target, call),
-      level: level ?? ownLevelOf(folder, target) ?? DEFAULT_LEVEL,
+      level: level ?? statedLevelOf(folder, target) ?? DEFAULT_LEVEL,
     };
   };
   const main = runOf(calls.main);
@@ -134,7 +129,7 @@ function planOfCalls(
 }
 
 /** A function alone is saved as a DAG of one node. The title of a saved test tells it from a DAG. */
-function mainTargetOf(folder: Folder, { dag, title }: Experiment): RunTarget {
+export function mainTargetOf(folder: Folder, { dag, title }: Experiment): RunTarget {
   const [node, ...others] = dag.nodes;
   const name = others.length === 0 && node?.id === node?.function ? node?.id : undefined;
   if (name === undefined) return { dag: dag.name };
@@ -155,11 +150,15 @@ function planOfFile(
       dag,
     ]),
   );
-  /** A DAG that now has another level since is tested at that one. */
+  /** The level of the saved test counts only if its author has chosen it, and the folder states none. */
   const levelOf = (target: RunTarget, level = saved.level): ConsistencyLevel => {
-    const [today, then] = [folder.dags, savedDags].map((dags) => dags.get(target.dag ?? ''));
-    const isChanged = today !== undefined && today.consistency !== then?.consistency;
-    return overrides.level ?? (isChanged ? (today.consistency ?? SERVER_LEVEL) : level);
+    const dag = target.dag ?? '';
+    const wasOfFolder =
+      ownMemberOf(input, 'followsFolder') === true ||
+      (folder.dags.has(dag) && savedDags.get(dag)?.consistency !== undefined);
+    return (
+      overrides.level ?? statedLevelOf(folder, target) ?? (wasOfFolder ? DEFAULT_LEVEL : level)
+    );
   };
   const others = saved.runs.map(({ dag, function: name, level, ...run }) => {
     const target = dag === saved.dag.name ? mainTarget : { dag, function: name };
@@ -201,9 +200,9 @@ export function planOf(folder: Folder, question: Question, overrides: Overrides)
     if (overrides.level !== undefined) return [{ ...named, from: 'option' }];
     const ofTriggers = triggerLevels(folder, target);
     if (ofTriggers.length > 0) return ofTriggers;
-    if (ownLevelOf(folder, target) === level) return [{ ...named, from: 'dag' }];
-    const savedLevels = [plan.rest.level, ...(plan.rest.runs ?? []).map((run) => run.level)];
-    return [{ ...named, from: savedLevels.includes(level) ? 'file' : 'default' }];
+    if (statedLevelOf(folder, target) === level)
+      return [{ ...named, from: target.dag === undefined ? 'function' : 'dag' }];
+    return [{ ...named, from: level === DEFAULT_LEVEL ? 'default' : 'file' }];
   });
   const levels = new Map(origins.map((origin) => [JSON.stringify(origin), origin]));
   return { ...plan, levels: [...levels.values()] };

@@ -25,7 +25,7 @@ export interface RaceOptions {
   readonly rule?: { readonly title: string; readonly source: string } | undefined;
   readonly responses?: { readonly file: string; readonly list: unknown } | undefined;
   readonly allow: readonly string[];
-  readonly strict?: boolean | undefined;
+  readonly isStrict: boolean;
   /** As it was typed. */
   readonly budget?: string | undefined;
 }
@@ -36,6 +36,8 @@ export interface RaceRequest extends RaceOptions {
   /** Function → the path of its source in the folder. */
   readonly entries: Readonly<Record<string, string>>;
   readonly questions: readonly Question[];
+  /** Besides the questions, which are the folder's saved tests, everything in the folder is searched. */
+  readonly searchesFolder?: boolean | undefined;
 }
 
 /** A problem document. The command line finds the file of one that has `function` or `dag`. */

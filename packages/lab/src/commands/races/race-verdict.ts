@@ -9,7 +9,7 @@ import {
   triedText,
 } from '@stormglass/contract/lab';
 import { levelWords } from '@stormglass/contract/text/level-words';
-import { namesText } from '@stormglass/contract/text/phrases';
+import { listText, namesText } from '@stormglass/contract/text/phrases';
 import { type ConsistencyLevel, must } from '@stormglass/core';
 import {
   type InconclusiveReason,
@@ -21,8 +21,8 @@ import type { RaceFindings, ReportedRace } from '../isolated/find-races.ts';
 import type { Folder } from './folder-program.ts';
 import type { RacePlan } from './race-plan.ts';
 import { BUDGET_MAX, unplayable } from './race-request.ts';
-import { type LevelOrigin, levelOriginText, SERVER_LEVEL } from './run-levels.ts';
-import { dateRemarks, randomRemark, resultsOf, warningsOf } from './unseen.ts';
+import { type LevelOrigin, levelOriginText, placesOfLevel } from './run-levels.ts';
+import { dateRemarks, gapsOf, idleReasonsOf, randomRemark, resultsOf } from './unseen.ts';
 
 export interface RaceVerdict {
   readonly verdict: 'holds' | 'race' | 'no-verdict';
@@ -43,8 +43,8 @@ interface Judged {
   readonly plan: RacePlan;
   readonly pairings: readonly Pairing[];
   readonly findings: Extract<RaceFindings, { kind: 'searched' }>;
-  /** The keys of `--key`. */
-  readonly givenKeys: readonly string[];
+  /** The keys of `--key`. Absent if the data is meant for other searches too. */
+  readonly givenKeys: readonly string[] | undefined;
   readonly allowed: readonly BlindSpot[];
   readonly isStrict: boolean;
   readonly budget: number;
@@ -59,6 +59,8 @@ const advice: Readonly<Partial<Record<InconclusiveReason['cause'], string>>> = {
   'no-data': '--key KEY=JSON gives the store a value.',
   'unread-key': 'Check its spelling, and the arguments.',
   'missing-name': 'Check the spelling.',
+  'no-writes': '--no-strict accepts that.',
+  random: '--no-strict accepts that.',
 };
 
 export function cutOffAdvice(budget: number): string {
@@ -80,6 +82,7 @@ function against({ rival, experiment: { level, runs } }: Pairing): string {
  * needs, but not only those of other code, nor while it looks in vain for other keys.
  */
 function unreadKeysOf({ pairings, givenKeys }: Judged, results: readonly SearchResult[]): string[] {
+  if (givenKeys === undefined) return [];
   const keys = pairings[0]?.experiment.data.map(({ key }) => key) ?? [];
   const unread = keys.filter((key) =>
     results.every(({ coverage }) => coverage?.unreadKeys.includes(key) === true),
@@ -155,9 +158,26 @@ function settingRemarks({ plan, findings: { trials, randomTrials, races } }: Jud
   ];
 }
 
-/** Whether neither the user nor the folder names the main run's level, and a server would take another. */
-const hasDefaultLevel = ({ levels: [main] }: RacePlan): boolean =>
-  (main?.from === 'default' || main?.from === 'file') && main.level !== SERVER_LEVEL;
+/** A level prevents a race only if every run has it, the writer as well as the reader. */
+function levelAdvice(
+  { folder, plan }: Judged,
+  { experiment }: Pairing,
+  [level]: readonly ConsistencyLevel[],
+): string[] {
+  const rivals = experiment.runs.filter(({ dag }) => dag !== experiment.dag.name);
+  const places = [plan.main.target, ...rivals].flatMap((target) => placesOfLevel(folder, target));
+  return level === undefined
+    ? []
+    : [`Set "consistency": "${level}" in ${listText([...new Set(places)])}.`];
+}
+
+function idleAdvice({ program }: RacePlan): string {
+  const signs = program.functions
+    .values()
+    .flatMap(({ source, files = {} }) => [source, ...Object.values(files)])
+    .some((text) => /\.hmac\(/u.test(text));
+  return `Give it arguments with which it goes on.${signs ? ' In a search, cloud.hmac returns only zeros: 64 of them for SHA-256 in hex.' : ''}`;
+}
 
 function withRaces(judged: Judged): Judgement {
   const { plan, pairings, findings } = judged;
@@ -179,10 +199,11 @@ function withRaces(judged: Judged): Judgement {
     causes: [],
     remarks,
     lines: [
-      ...findings.races.flatMap(({ title, pairing, sentences }, index) => [
+      ...findings.races.flatMap(({ title, pairing, sentences, preventedBy }, index) => [
         ...(index === 0 ? [] : ['']),
         `${title}${against(pairingAt(pairing))}:`,
         ...sentences,
+        ...levelAdvice(judged, pairingAt(pairing), preventedBy),
       ]),
       ...remarks,
     ],
@@ -198,16 +219,19 @@ function withoutRaces(judged: Judged): Judgement {
     const { result, remarks } = withBlindSpots(must(found, 'the result of each pairing'), judged);
     const random = findings.randomTrials.find((trial) => trial.pairing === index);
     const reasons = inconclusiveReasonsOf(result, allowed);
-    const warnings = reasons.length === 0 ? warningsOf(result, random, allowed) : [];
+    // An idle run is the reason why nothing ran side by side.
+    if (reasons.every(({ cause }) => cause === 'nothing-concurrent'))
+      reasons.unshift(...idleReasonsOf([result, ...resultsOf(random)]));
+    const gaps = reasons.length === 0 ? gapsOf(result, random, allowed) : [];
     return {
       pairing,
       result,
       random,
-      reasons: isStrict ? [...reasons, ...warnings] : reasons,
+      reasons: isStrict ? [...reasons, ...gaps] : reasons,
       remarks: [
         ...remarks,
         ...(random === undefined ? [] : [randomRemark(random)]),
-        ...(isStrict ? [] : warnings.map(({ text }) => `Warning: ${text}`)),
+        ...(isStrict ? [] : gaps.map(({ text }) => text)),
       ],
     };
   });
@@ -226,9 +250,6 @@ function withoutRaces(judged: Judged): Judgement {
     ...settingRemarks(judged),
     ...new Set(trials.flatMap((trial) => trial.remarks)),
     ...new Set(holding.flatMap(({ result }) => remarksOn(result))),
-    ...(hasDefaultLevel(plan) && causes.length === 0
-      ? ['A call that names no level runs at Last writer wins. --level lww searches that.']
-      : []),
     ...plan.remarks,
   ];
   const holds = plan.rule === undefined ? 'No race' : `The rule “${plan.rule.title}” holds`;
@@ -240,6 +261,7 @@ function withoutRaces(judged: Judged): Judgement {
         ...advice,
         'blind-spot': `--allow ${spots} accepts that.`,
         'cut-off': cutOffAdvice(budget),
+        'idle-run': idleAdvice(plan),
       })[cause];
     return [
       `No verdict${against(pairing)}:`,

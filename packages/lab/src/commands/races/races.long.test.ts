@@ -7,6 +7,8 @@ import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { conclusionOf, experiment, type Experiment } from '@stormglass/contract/lab';
+import { levelWords } from '@stormglass/contract/text/level-words';
+import { DEFAULT_LEVEL } from '@stormglass/core';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import { judgeSchedule, playExperiment, searchExperiment } from '../../index.ts';
 import { ownPairings, RaceFinder, racesHeadline, type RaceTools } from '../../races/index.ts';
@@ -20,7 +22,8 @@ afterAll(() => rmSync(home, { recursive: true }));
 
 type Files = Readonly<Record<string, string | object>>;
 
-function folderOf(first: Files) {
+/** The folder runs at `causal`, where a careless function has races. */
+function folderOf(first: Files, settings: object = { consistency: 'causal' }) {
   const cwd = mkdtempSync(join(home, 'shop-'));
   const write = (files: Files): void => {
     for (const [path, content] of Object.entries(files)) {
@@ -41,7 +44,7 @@ function folderOf(first: Files) {
     ]);
     return [status, stdout + stderr] as const;
   };
-  write(first);
+  write({ ...first, 'stormglass.json': { ...settings, ...(first['stormglass.json'] as object) } });
   return { write, start, races, read: (path: string) => readFileSync(join(cwd, path), 'utf8') };
 }
 
@@ -81,9 +84,7 @@ describe('a find', () => {
     expect(await shop.races('test/buy.json')).toEqual(says(1, 'functions/buy.js:4'));
 
     shop.write({ 'functions/buy.js': FIXED_BUY });
-    expect(await shop.races('test/buy.json')).toEqual(
-      says(0, /^No race[^]*sold out[^]*--level lww/u),
-    );
+    expect(await shop.races('test/buy.json')).toEqual(says(0, /^No race[^]*sold out/u));
     shop.write({ 'functions/buy.js': FIXED_BUY.replace('stock:', 'left:') });
     expect(await shop.races('test/buy.json')).toEqual(says(4, 'No run ever reads stock:tea.'));
   });
@@ -101,13 +102,16 @@ describe('a find', () => {
 
   test('is searched at the level of a server once its DAG names none', async () => {
     const dag = { nodes: [{ id: 'f', function: 'f' }] };
-    const shop = folderOf({
-      'functions/f.js': fn(LOSES),
-      'dags/d.json': { ...dag, consistency: 'lww' },
-    });
+    const shop = folderOf(
+      {
+        'functions/f.js': fn(LOSES),
+        'dags/d.json': { ...dag, consistency: 'causal' },
+      },
+      {},
+    );
     await shop.races('dags/d', '--save', 'd.json');
     shop.write({ 'dags/d.json': dag });
-    expect(await shop.races('d.json')).toEqual(says(1, 'at Last writer wins'));
+    expect((await shop.races('d.json'))[1]).toContain(`${levelWords(DEFAULT_LEVEL)}, the default`);
   });
 
   test('that was saved with an environment is refused without one', async () => {
@@ -211,6 +215,33 @@ await cloud.invoke(['in', 'ner'].join('')).catch(() => {});`),
   });
 });
 
+test('a newer value inside an update is no race', async () => {
+  const pay = `if ((await cloud.get('o')) !== 'held') return;
+await cloud.update('o', (o) => (o === 'held' ? 'paid' : o));`;
+  const shop = folderOf({ 'functions/f.js': fn(pay) }, { consistency: 'lww' });
+  expect(await shop.races('f', '--key', 'o="held"')).toEqual(says(0, 'No race'));
+});
+
+test('without arguments, finds rivals and inputs in the folder, and names what it cannot try', async () => {
+  const shop = folderOf({
+    'functions/buy.js': FIXED_BUY,
+    'functions/greet.js': 'export default (name) => name',
+    'functions/left.js': fn(`return cloud.get('stock:tea');`),
+  });
+  expect(await shop.races()).toEqual(says(4, /functions\/buy\n {2}Not tried: .*value for item/u));
+  await shop.races(...TEA, '--save', 'test/buy.race.json');
+  expect(await shop.races()).toEqual(says(0, 'functions/buy and functions/left\n  No race'));
+  shop.write({
+    'functions/refill.js': `export default async (by, cloud) => cloud.put('stock:tea', by + (await cloud.get('stock:tea')))`,
+    'triggers/refill.json': {
+      function: 'refill',
+      schedule: { cron: '@daily' },
+      arguments: { by: 5 },
+    },
+  });
+  expect(await shop.races()).toEqual(says(1, 'functions/buy and functions/refill\n  Lost'));
+});
+
 describe('the level of a search', () => {
   const quiz = {
     'functions/ask.js': fn(
@@ -230,16 +261,25 @@ describe('the level of a search', () => {
   test('is that of the triggers, unless --level names one or there are none', async () => {
     const shop = folderOf(quiz);
     expect(await shop.races(...show)).toEqual(
-      says(0, 'functions/show is played at Causal, by default'),
+      says(0, 'functions/show is played at Causal, as its consistency says'),
     );
-    shop.write({ 'triggers/ask.json': endpoint('ask'), 'triggers/show.json': endpoint('show') });
+    const weak = { consistency: 'lww' };
+    shop.write({
+      'stormglass.json': weak,
+      'triggers/ask.json': endpoint('ask'),
+      'triggers/show.json': endpoint('show'),
+    });
     expect(await shop.races(...show)).toEqual(
-      says(1, 'functions/show is played at Last writer wins, as triggers/show runs it.'),
+      says(
+        1,
+        /"causal" in triggers\/show.json and triggers\/ask.json\.\n.*as triggers\/show runs it/u,
+      ),
     );
     expect(await shop.races(...show, '--level', 'causal')).toEqual(says(0, 'as --level says'));
     shop.write({
-      'triggers/ask.json': endpoint('ask', { enabled: false }),
-      'triggers/show.json': endpoint('show', { enabled: false }),
+      'stormglass.json': { consistency: 'causal' },
+      'triggers/ask.json': endpoint('ask', { ...weak, enabled: false }),
+      'triggers/show.json': endpoint('show', { ...weak, enabled: false }),
     });
     expect((await shop.races(...show))[0]).toBe(0);
   });
@@ -276,10 +316,10 @@ describe('the time of a search', () => {
       const saved = JSON.parse(shop.read('f.json'));
       expect(saved.startMs).toBeGreaterThan(opensAt);
       shop.write({ 'f.json': { ...saved, startMs: Date.parse('2026-02-03T04:05:06Z') } });
-      expect(await shop.races('f.json')).toEqual(
-        says(0, /at 2026-02-03T04:05:06Z[^]*Warning: No run writes a key/u),
+      expect(await shop.races('f.json', '--no-strict')).toEqual(
+        says(0, /at 2026-02-03T04:05:06Z[^]*No run writes a key/u),
       );
-      expect(await shop.races('f.json', '--strict')).toEqual(says(4, 'No run writes a key'));
+      expect(await shop.races('f.json')).toEqual(says(4, 'No run writes a key'));
     },
   );
 
@@ -320,7 +360,7 @@ await cloud.put('link:' + id, cloud.invocation.id);`,
     `const token = Math.random(); await cloud.putIfAbsent('lock', token);
 if ((await cloud.get('lock')) === token) await cloud.put('owner', cloud.invocation.id);`,
   ])('makes no race of the generated values in `%s`', async (body) => {
-    expect(await folderOf({ 'functions/f.js': fn(body) }).races('f', '--strict')).toEqual(
+    expect(await folderOf({ 'functions/f.js': fn(body) }).races('f')).toEqual(
       says(0, 'The code calls Math.random()'),
     );
   });
@@ -331,16 +371,14 @@ await cloud.put('ticket:' + crypto.randomUUID(), [...picks]);`;
     expect((await folderOf({ 'functions/f.js': fn(body) }).races('f'))[0]).toBe(0);
   });
 
-  test('gives a warning if a rare branch cannot be searched, and then no verdict with --strict', async () => {
+  test('gives no verdict if a rare branch cannot be searched', async () => {
     const shop = folderOf({
       'functions/f.js': fn(
         `${COUNTS} if (Math.random() < 0.001) await fetch('https://log.example/');`,
       ),
     });
-    expect(await shop.races('f')).toEqual(says(0, 'Warning: The lowest and highest values'));
-    expect(await shop.races('f', '--strict')).toEqual(
-      says(4, 'no response for GET https://log.example/'),
-    );
+    expect(await shop.races('f', '--no-strict')).toEqual(says(0, 'The lowest and highest values'));
+    expect(await shop.races('f')).toEqual(says(4, 'no response for GET https://log.example/'));
   });
 });
 
@@ -431,9 +469,9 @@ async function exitCodeOfPage(example: Experiment): Promise<number> {
 
 test.for(await labExamples())('the example %s has the verdict of the page', async ([, example]) => {
   const sources = example.functions.map(({ name, source }) => [`functions/${name}.js`, source]);
-  const shop = folderOf({ ...Object.fromEntries(sources), 'example.json': example });
+  const shop = folderOf({ ...Object.fromEntries(sources), 'example.json': example }, {});
   const [[status, output], ofPage] = await Promise.all([
-    shop.races('example.json'),
+    shop.races('example.json', '--no-strict'),
     exitCodeOfPage(example),
   ]);
   expect(status, output).toBe(ofPage);
@@ -458,6 +496,17 @@ describe('no verdict', () => {
       { 'functions/f.js': fn(COUNTS), 'functions/g.js': fn(`${LOSES} null.x;`) },
       ['f', '--with', 'g'],
       'Every run of g failed',
+    ],
+    [
+      'idle-run',
+      {
+        'functions/f.js': fn(COUNTS),
+        'functions/g.js': fn(
+          `if ((await cloud.hmac('HOOK', 'x')) !== 'abc') return { statusCode: 401 }; ${LOSES}`,
+        ),
+      },
+      ['f', '--with', 'g'],
+      '401',
     ],
     [
       'missing-callee',

@@ -4,18 +4,16 @@
  */
 import { type Experiment, type LabRun, type RunTarget, targetName } from '@stormglass/contract/lab';
 import { levelWords } from '@stormglass/contract/text/level-words';
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, DEFAULT_LEVEL, levelOfDagRun } from '@stormglass/core';
 import type { Folder } from './folder-program.ts';
-
-/** The level at which a server runs a call if neither its trigger nor its DAG names one. */
-export const SERVER_LEVEL: ConsistencyLevel = 'lww';
+import { Refusal } from './race-request.ts';
 
 /** One level of a target. This is a row of `levels` in the output of `--json`. */
 export interface LevelOrigin {
   /** Such as `functions/buy` or `dags/order`. */
   readonly target: string;
   readonly level: ConsistencyLevel;
-  readonly from: 'option' | 'trigger' | 'dag' | 'file' | 'default';
+  readonly from: 'option' | 'trigger' | 'dag' | 'function' | 'file' | 'default';
   /** Present if `from` is `trigger`. */
   readonly trigger?: string;
 }
@@ -23,17 +21,47 @@ export interface LevelOrigin {
 export const targetPath = (target: RunTarget): string =>
   `${target.dag === undefined ? 'functions' : 'dags'}/${targetName(target)}`;
 
+/** The level that the target states, or that a DAG has from its functions. */
+export function statedLevelOf(
+  { functions, dags }: Folder,
+  { dag, function: name = '' }: RunTarget,
+): ConsistencyLevel | undefined {
+  if (dag === undefined) return functions.get(name)?.consistency;
+  const dagOf = (one: string) => {
+    const body = dags.get(one);
+    return body && { ...body, name: one };
+  };
+  const own = dagOf(dag);
+  if (own === undefined || own.consistency !== undefined) return own?.consistency;
+  const level = levelOfDagRun(undefined, own, {
+    dag: dagOf,
+    function: (one) => functions.get(one),
+  });
+  if (!level.ok) throw new Refusal(level.failure);
+  return level.value === DEFAULT_LEVEL ? undefined : level.value;
+}
+
+export const triggersOfTarget = (folder: Folder, target: RunTarget) =>
+  folder.triggers.filter(
+    ({ dag, function: name }) => dag === target.dag && name === target.function,
+  );
+
 /** One for each enabled trigger of the target. */
-export function triggerLevels(folder: Folder, target: RunTarget): LevelOrigin[] {
-  const ofDag = target.dag === undefined ? undefined : folder.dags.get(target.dag)?.consistency;
-  return folder.triggers
-    .filter(({ dag, function: name }) => dag === target.dag && name === target.function)
-    .map(({ name, consistency }) => ({
-      target: targetPath(target),
-      level: consistency ?? ofDag ?? SERVER_LEVEL,
-      from: 'trigger',
-      trigger: name,
-    }));
+export const triggerLevels = (folder: Folder, target: RunTarget): LevelOrigin[] =>
+  triggersOfTarget(folder, target).map(({ name, consistency }) => ({
+    target: targetPath(target),
+    level: consistency ?? statedLevelOf(folder, target) ?? DEFAULT_LEVEL,
+    from: 'trigger',
+    trigger: name,
+  }));
+
+/** The places in which to state the level of the target's runs. */
+export function placesOfLevel(folder: Folder, target: RunTarget): string[] {
+  const files = triggersOfTarget(folder, target).map(({ name }) => `triggers/${name}.json`);
+  if (files.length > 0) return files;
+  return target.dag === undefined
+    ? [`functions.${targetName(target)} of stormglass.json`]
+    : [`dags/${target.dag}.json`];
 }
 
 export function levelOriginText({ target, level, from, trigger }: LevelOrigin): string {
@@ -41,8 +69,9 @@ export function levelOriginText({ target, level, from, trigger }: LevelOrigin): 
     option: 'as --level says',
     trigger: `as triggers/${trigger} runs it`,
     dag: 'as its consistency says',
+    function: 'as its consistency says',
     file: 'as the saved test says, since it has no trigger',
-    default: 'by default, since it has no trigger',
+    default: 'the default of a server',
   }[from];
   return `${target} is played at ${levelWords(level)}, ${reason}.`;
 }

@@ -1,9 +1,11 @@
 /**
  * The remarks on what a search of `stormglass races` could not see: the effects of other data, another
- * date and other random numbers. A warning leaves the exit code at 0, unless the command has `--strict`.
+ * date and other random numbers. A gap leaves the search without a verdict, unless the command has
+ * `--no-strict`.
  */
 import type { BlindSpot, SearchResult } from '@stormglass/contract/lab';
 import { countText } from '@stormglass/contract/text/phrases';
+import { valueText } from '@stormglass/contract/text/short-value';
 import {
   type InconclusiveReason,
   inconclusiveReasonsOf,
@@ -32,25 +34,38 @@ function randomGaps({ trials, isCutOff }: RandomTrials, allowed: readonly BlindS
   return [...ofTrials, ...(isCutOff ? ['Too many of its values change what the runs do.'] : [])];
 }
 
+/** The runs that have done no work in any of these searches of one pairing. */
+export function idleReasonsOf(results: readonly SearchResult[]): InconclusiveReason[] {
+  const [first = [], ...others] = results.map(({ coverage }) => coverage?.idleRuns ?? []);
+  const texts = first
+    .filter(({ target }) => others.every((idle) => idle.some((run) => run.target === target)))
+    .map(({ target, result }) => {
+      const returned = result === undefined ? 'nothing' : valueText(result);
+      return `${target} does no work in any order, and returns ${returned}.`;
+    });
+  return Array.from(new Set(texts), (text) => ({ cause: 'idle-run', text }));
+}
+
 /** @param random the further searches of the same pairing, if its code calls `Math.random()` */
-export function warningsOf(
+export function gapsOf(
   result: SearchResult,
   random: RandomTrials | undefined,
   allowed: readonly BlindSpot[],
 ): InconclusiveReason[] {
-  const warnings: InconclusiveReason[] = [];
-  if ([result, ...resultsOf(random)].every(({ coverage }) => coverage?.writtenKeys.length === 0))
-    warnings.push({
+  const gaps: InconclusiveReason[] = [];
+  const all = [result, ...resultsOf(random)];
+  if (all.every(({ coverage }) => coverage?.writtenKeys.length === 0))
+    gaps.push({
       cause: 'no-writes',
       text: 'No run writes a key. With other data or another rival, one may.',
     });
   const [gap] = random === undefined ? [] : randomGaps(random, allowed);
   if (gap !== undefined)
-    warnings.push({
+    gaps.push({
       cause: 'random',
       text: `The lowest and highest values of Math.random() were not searched completely. ${gap}`,
     });
-  return warnings;
+  return gaps;
 }
 
 export function randomRemark({ trials }: RandomTrials): string {

@@ -37,6 +37,10 @@ export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinitio
   return (node.dag === undefined ? WAIT_SIGNATURE : subDagOf(callees, node.dag)).parameters;
 };
 
+export const signaturesIn = (callees: Callees) => (node: DagNode) => ({
+  parameters: parametersOf(callees, node),
+});
+
 /** The failure of a `cloud.invoke` or `cloud.start` whose values do not fit the parameters. */
 export function argumentErrorOf(
   { name, values }: Pick<Start, 'name' | 'values'>,

@@ -7,6 +7,7 @@ import {
   type Capsule,
   type DagNode,
   decideNode,
+  disagreementOf,
   decodeSessionToken,
   type Dependencies,
   type EncodedValue,
@@ -46,7 +47,7 @@ import type { StepQueue } from '../../turns/step-queue.ts';
 import { withDefaults } from './argument-sources.ts';
 import type { CallTally, TraceRoom } from './call-tally.ts';
 import type { CallTimer } from './call-timer.ts';
-import { type Callees, parametersOf } from './callees.ts';
+import { type Callees, parametersOf, signaturesIn } from './callees.ts';
 import type { FlushedWrites } from './flushed-writes.ts';
 import type { KeyOrder } from './key-order.ts';
 import type { Mailbox } from './mailbox.ts';
@@ -516,20 +517,28 @@ export class LocalAttempt {
   }
 
   /** @param triggers the triggers from all upstream nodes, keyed by node */
-  decide(node: NodeId, triggers: ReadonlyMap<NodeId, Trigger>): NodeDecision {
+  decide(
+    node: NodeId,
+    triggers: ReadonlyMap<NodeId, Trigger>,
+  ): NodeDecision & { readonly disagreement?: Failure } {
     const incoming = (this.#incoming.get(node) ?? []).map(
       ({ from, parameter, required, index }) => {
         const { taken, value } = must(triggers.get(from), `${from} has triggered ${node}`);
         const brought = taken === undefined ? { value } : taken.find(({ edge }) => edge === index);
-        return { from, parameter, required, isTaken: brought !== undefined, value: brought?.value };
+        const isTaken = brought !== undefined;
+        return { from, parameter, required, index, isTaken, value: brought?.value };
       },
     );
-    return decideNode(
+    const decision = decideNode(
       incoming,
       (parameter) =>
         parameterOf({ parameters: parametersOf(this.callees, this.nodeOf(node)) }, parameter)
           ?.required === true && this.argumentsOf(node)?.has(parameter) !== true,
     );
+    const failure =
+      decision.kind === 'run' &&
+      disagreementOf(this.start, signaturesIn(this.callees), node, incoming);
+    return failure ? { ...decision, disagreement: failure } : decision;
   }
 
   /** The caller's arguments for the node, and its defaults. */

@@ -12,7 +12,9 @@ import {
   type ExecutorId,
   expiryFor,
   type Failure,
+  groundTagOf,
   InFlightMap,
+  joinGrounds,
   joinWatched,
   type Key,
   levelTraits,
@@ -245,7 +247,23 @@ export class CloudApi {
       keys,
     };
     noteEarlyReads(local, keys);
-    this.#gets.send(this.#cache, message, then);
+    this.#gets.send(this.#cache, message, (result) =>
+      then(
+        local.start.stream === undefined
+          ? result
+          : { ...result, session: this.#withGrounds(result.session, keys, result.found) },
+      ),
+    );
+  }
+
+  #withGrounds(session: Session, keys: readonly Key[], found: readonly CapsuleOrAbsent[]): Session {
+    const tags = found.values().flatMap((one, index) => {
+      const [key = '', shown] = [keys[index], this.#shown(one)];
+      if (session.grounds?.has(key) === true) return [];
+      return [[key, groundTagOf(shown === 'absent' ? undefined : valueOf(shown))] as const];
+    });
+    const grounds = joinGrounds(session.grounds, tags);
+    return grounds === session.grounds ? session : { ...session, grounds };
   }
 
   /** Passes on the values that {@link readArguments} has found. `then` may run before this returns. */
@@ -752,6 +770,8 @@ export class CloudApi {
       // The call has ended, so the reply and its session are discarded.
       if (!call.local.calls.has(call)) return;
       if (!this.#joinSession(call, base, result.session)) return;
+      if (local.start.stream !== undefined)
+        call.session = this.#withGrounds(call.session, keys, result.found);
       if (isValidated === true)
         for (const key of keys)
           (call.updates ??= new Map()).set(key, versionOf(base.writes.get(key)));

@@ -219,7 +219,7 @@ export class NestedRunner {
     const given = step.frame.given?.get(step.id.path);
     const outcome = outcomeOfGiven(step.id.path, given);
     if (outcome === undefined) return false;
-    if (isNew(given)) this.#outerCall(node, step, session, then).give(judged(node, step, outcome));
+    if (isNew(given)) this.#outerCall(node, step, session, then).give(judged(step, outcome));
     else then({ outcome, session });
     return true;
   }
@@ -425,7 +425,6 @@ export class NestedRunner {
         const outcome = steps.isAborted
           ? STOPPED
           : judged(
-              node,
               step,
               openWait(
                 frame,

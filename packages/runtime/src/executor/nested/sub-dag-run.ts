@@ -5,6 +5,7 @@ import {
   type CallId,
   type DagNode,
   decideNode,
+  disagreementOf,
   type EncodedValue,
   type ExecutorId,
   must,
@@ -24,7 +25,7 @@ import type { SubDag } from '../../protocol/values/sub-dag.ts';
 import { argumentSources, withDefaults } from '../attempt/argument-sources.ts';
 import { type CallEnd, type CallOutcome, failedCondition, STOPPED } from '../attempt/call-end.ts';
 import { emitSkipped, emitTriggered } from '../attempt/call-events.ts';
-import { parametersOf } from '../attempt/callees.ts';
+import { parametersOf, signaturesIn } from '../attempt/callees.ts';
 import { givenOf, isNew, pending } from '../attempt/given-calls.ts';
 import {
   inSequence,
@@ -161,17 +162,25 @@ export class SubDagRun {
     }
     const parameters = parametersOf(frame.callees, node);
     const given = withDefaults(node, this.#openPortsOf(incoming), frame.local.space);
+    const decided = incoming.map((edge) => {
+      const { taken } = this.#endOf(edge.from);
+      return { ...edge, isTaken: taken.has(edge), value: taken.get(edge) };
+    });
     const decision = decideNode(
-      incoming.map((edge) => {
-        const { taken } = this.#endOf(edge.from);
-        return { ...edge, isTaken: taken.has(edge), value: taken.get(edge) };
-      }),
+      decided,
       (port) =>
         given?.has(port) !== true &&
         parameters.some(({ name, required }) => name === port && required),
     );
     if (decision.kind === 'skip' && known === undefined) {
       this.#skip(node.id, decision, session);
+      return;
+    }
+    const disagreement =
+      known === undefined &&
+      disagreementOf(this.#dag, signaturesIn(frame.callees), node.id, decided);
+    if (disagreement) {
+      this.stop(failedCondition(id.path, disagreement));
       return;
     }
     const sources =

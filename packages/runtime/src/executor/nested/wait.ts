@@ -3,9 +3,9 @@
  */
 import {
   type CallId,
-  type DagNode,
   type EncodedValue,
   FLOW_LIMITS,
+  isQuestion,
   msOfIsoTime,
   unanswered,
   type Wait,
@@ -46,17 +46,13 @@ export function openWait(
 
 /**
  * Decides what a wait's timeout means. If the wait has a timeout edge, that edge is taken. Otherwise it is a
- * failure if the wait declares its answer, and an ordinary result if not. This is decided here, next to the
+ * failure for a question, and an ordinary result for a plain delay. This is decided here, next to the
  * edges, because a retry may use a different version of the wait.
  */
-export function judged(
-  { wait }: DagNode,
-  { id, hasTimeoutEdge }: Step,
-  outcome: CallOutcome,
-): CallOutcome {
+export function judged({ frame, id, hasTimeoutEdge }: Step, outcome: CallOutcome): CallOutcome {
   if (outcome.status !== 'returned' || outcome.isTimedOut !== true || hasTimeoutEdge === true)
     return outcome;
-  return wait?.answer === undefined
-    ? { status: 'returned', value: outcome.value }
-    : failedAt(id, unanswered(id.path));
+  return isQuestion(frame.local.start, id.path, (name) => frame.callees.subDags?.get(name))
+    ? failedAt(id, unanswered(id.path))
+    : { status: 'returned', value: outcome.value };
 }

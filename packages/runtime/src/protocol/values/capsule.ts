@@ -49,7 +49,15 @@ const anyCapsule: z.ZodType<Capsule> = unionOfKinds({
     kind: z.literal('counter'),
     ...metadata,
     ...afterDelete,
-    shares: z.map(z.string(), z.object({ up: z.number(), down: z.number() })),
+    shares: z.map(
+      z.string(),
+      z.object({
+        up: z.number(),
+        down: z.number(),
+        upRest: z.number().optional(),
+        downRest: z.number().optional(),
+      }),
+    ),
   }),
   set: z.object({
     kind: z.literal('set'),

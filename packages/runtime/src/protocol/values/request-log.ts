@@ -42,7 +42,6 @@ const requestLog = segmentRequests.extend({
     ),
   ),
 });
-type Logged = z.infer<typeof requestLog>['requests'][number];
 
 export const EMPTY_REQUEST_LOG = JSON.stringify({ requests: [], results: [] });
 
@@ -82,11 +81,11 @@ export const keptRequestLog = (log: string | undefined): { requestLog?: string }
   log === undefined ? {} : { requestLog: log.length <= KEPT_LENGTH_MAX ? log : '' };
 
 /**
- * Classifies the idempotency key of these requests. Without a trace, a key is known to be constant only if it
+ * Classifies the idempotency key of these requests. A key is known to be constant only if it
  * is a `cloud.invocation.key` or if two runs have both sent it.
  */
-function keyKindOf(
-  sent: readonly Logged[],
+export function keyKindOf(
+  sent: readonly { readonly key?: string | undefined; readonly invocation: string }[],
   firstRun: InvocationId,
 ): RequestEffect['idempotencyKey'] {
   const [key, ...others] = new Set(sent.map((one) => one.key));

@@ -78,6 +78,7 @@ export const session: z.ZodType<Session> = z.object({
   putSideBySide: z.string().optional(),
   starts,
   watched: z.array(z.string()).readonly().optional(),
+  grounds: z.map(z.string(), z.string().nullable()).optional(),
   receipts: z.map(z.string(), z.literal(true)).optional(),
   isFresh: z.boolean().optional(),
 });

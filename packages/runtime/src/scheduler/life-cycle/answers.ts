@@ -6,11 +6,12 @@ import {
   encodeSessionToken,
   type Failure,
   hasChanges,
-  responderAmong,
   isDistinct,
   localFailure,
+  localName,
   type MachineId,
   markOfSecret,
+  responderAmong,
   type Session,
   sessionTokenSteps,
 } from '@stormglass/core';
@@ -178,7 +179,10 @@ export class Answers {
       time: path && { elapsedUs, commitUs: nowUs - committingUs, path },
       nodeTimes: attempt.nodeTimes,
       ...(requestLog !== undefined && (failure ?? answer.checkpoint) && { requestLog }),
-      ...(watched && { watched }),
+      ...(watched && {
+        watched,
+        grounds: new Map(Array.from(attempt.grounds ?? [], ([key, tag]) => [localName(key), tag])),
+      }),
       ...(isUnrecorded(invocation, failure !== undefined) && { isUnrecorded: true }),
       ...(failure?.type === 'overloaded' && {
         refusal: failure.node === undefined ? 'queue' : 'instances',

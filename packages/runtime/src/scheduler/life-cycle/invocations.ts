@@ -12,6 +12,7 @@ import {
   type Dependencies,
   type Failure,
   type FunctionDefinition,
+  groundsOf,
   hasChanges,
   InFlightMap,
   type InvocationId,
@@ -635,7 +636,10 @@ export class Invocations {
 
   #commit(invocation: Owned, placement: Placement, merged: MergedSessions): void {
     const { session } = merged;
-    if (session.watched !== undefined) invocation.attempt.watched = session.watched;
+    if (session.watched !== undefined) {
+      invocation.attempt.watched = session.watched;
+      invocation.attempt.grounds = groundsOf(session);
+    }
     invocation.hasMadeCalls = true;
     const verdict = verdictOf(invocation, merged);
     if (verdict.type !== 'commit') {

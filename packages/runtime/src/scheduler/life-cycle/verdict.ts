@@ -4,6 +4,7 @@
 import {
   type Failure,
   FLOW_LIMITS,
+  groundsFailure,
   hasChanges,
   type InvocationId,
   type Key,
@@ -70,7 +71,9 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
   const { checkpoint } = results;
   if (checkpoint && lengthOfGiven(checkpoint) > FLOW_LIMITS.checkpointLengthMax)
     return { type: 'fail', failure: CHECKPOINT_TOO_LARGE };
-  const tooMany = checkStartLimits(session) ?? (session.watched && watchFailure(session.watched));
+  const tooMany =
+    checkStartLimits(session) ??
+    (session.watched && (watchFailure(session.watched) ?? groundsFailure(session)));
   return tooMany === undefined ? COMMIT : { type: 'fail', failure: tooMany };
 }
 

@@ -52,6 +52,7 @@ export interface Attempt {
   readonly nodeTimes: NodeTimes | undefined;
   /** The keys of `cloud.watch`, once the sinks' sessions are merged. */
   readonly watched: readonly string[] | undefined;
+  readonly grounds: ReadonlyMap<string, string | null> | undefined;
   /**
    * The longest that any of its calls has waited for storage or for an instance, according to probe replies.
    */
@@ -82,6 +83,7 @@ const newAttempt = (
   time: undefined,
   nodeTimes: undefined,
   watched: undefined,
+  grounds: undefined,
   stalledUs: 0,
   processPauses: undefined,
   committingUs: undefined,

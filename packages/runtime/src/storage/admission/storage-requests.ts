@@ -47,6 +47,8 @@ export interface MergeRequest {
   readonly route?: Route;
   /** The keys whose replicas the owner has collected for this merge. */
   readonly collected?: readonly Key[] | undefined;
+  /** The writes load stored data, and start no key trigger. */
+  readonly isLoad?: true | undefined;
   /** True if the write is a tombstone that replaces expired writes. */
   readonly isExpiry?: boolean | undefined;
   /** Evaluated just before the merge; true drops the writes. */

@@ -107,7 +107,7 @@ export class Outbox {
   notesOf(change: Change, request: MergeRequest): EncodedNote[] | undefined {
     const { key, before, after } = change;
     const watches = this.watches.of(key);
-    if (watches.length === 0 || !isChange(change)) return undefined;
+    if (watches.length === 0 || request.isLoad === true || !isChange(change)) return undefined;
     const { address, term, ports } = this.#options;
     const { invocation, depth = 0, watch, isExpiry = false } = request;
     const by =

@@ -29,7 +29,12 @@ const metadata = {
   base: storedClock.optional(),
   tombstones,
 };
-const counterShare = z.object({ up: z.number(), down: z.number() });
+const counterShare = z.object({
+  up: z.number(),
+  down: z.number(),
+  upRest: z.number().optional(),
+  downRest: z.number().optional(),
+});
 const mapField = z.object({ timestamp: z.number(), writer: z.string(), value: z.string() });
 
 export const capsuleRecord: z.ZodType<Capsule> = z.union([

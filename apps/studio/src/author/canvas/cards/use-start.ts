@@ -4,6 +4,7 @@ import { useRun } from '../../../base/backend/run-store.ts';
 import { START } from '../../../base/blocks/drawing.ts';
 import { code, type Part, verb, words } from '../../../base/blocks/parts.ts';
 import { chipAt } from '../../../base/document/form-values.ts';
+import { fieldId } from '../../../base/document/run-form-store.ts';
 import { isRecord } from '../../../base/document/stored-document.ts';
 import { inputRowsOf } from '../../../base/run/form/input-rows.ts';
 import { useInput } from '../../../base/run/form/use-input.ts';
@@ -15,6 +16,8 @@ import { useDrawing } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
 import { kindOf, nearestRunText, triggerText } from '../../triggers/trigger-texts.ts';
 import { useCallerGets } from '../../example/use-caller-gets.ts';
+import { closedIn } from '../../triggers/open-ports.ts';
+import { useDrawnPorts } from '../../triggers/use-drawn-ports.ts';
 import { type DrawnTrigger, useDrawnTriggers } from '../../triggers/use-drawn-triggers.ts';
 import { useNow } from '../../triggers/use-triggers.ts';
 import { briefValue } from '../../../base/blocks/preview-pieces.ts';
@@ -58,7 +61,9 @@ export const fieldValueText = (value: unknown): string =>
   isRecord(value) ? countText(Object.keys(value).length, 'field') : briefValue(value, 28);
 
 /** The fields of the request, and then the open ports. */
-function useFields(): StartField[] {
+function useFields(drawn: readonly DrawnTrigger[]): StartField[] {
+  const triggers = drawn.flatMap(({ trigger, state }) => (state === 'deleted' ? [] : trigger));
+  const closed = closedIn(useDrawnPorts(), triggers).map(({ node, name }) => fieldId(node, name));
   const { receiver, parts } = useDrawing().start;
   const { shown, form } = useInput();
   const request = useCardPreview(START)?.result;
@@ -67,6 +72,8 @@ function useFields(): StartField[] {
       (isRequired || receiver === undefined || form.texts.has(id)) &&
       node !== receiver?.id &&
       node !== parts?.id &&
+      // An example that gives a value runs with it, so the card shows that.
+      (!closed.includes(id) || Boolean(form.texts.get(id)?.trim())) &&
       filled === undefined,
   );
   const members = receiver !== undefined && isRecord(request) ? Object.entries(request) : [];
@@ -81,7 +88,8 @@ function useFields(): StartField[] {
 }
 
 export function useStartRows(): StartRows {
-  const [{ drawn }, now, all] = [useDrawnTriggers(), useNow(), useFields()];
+  const [{ drawn }, now] = [useDrawnTriggers(), useNow()];
+  const all = useFields(drawn);
   const { receiver } = useDrawing().start;
   const http = drawn.find(({ trigger, state }) => trigger.http && state !== 'deleted')?.trigger
     .http;

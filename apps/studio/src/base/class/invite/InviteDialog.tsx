@@ -67,7 +67,9 @@ export function InviteDialog({ onShowBig, onClassClosed, onClose }: InviteDialog
         <div className={styles['settings']}>
           <h2>{TITLE}</h2>
           <RoleChoice chosen={role} onChoose={choose} />
-          {detail.noJail !== undefined && mayRunCode && <NoJail reason={detail.noJail} />}
+          {detail.noJail !== undefined && (mayRunCode || detail.isGuestCodeRefused === true) && (
+            <NoJail detail={detail} invitation={invitation} />
+          )}
           {invitation && <Limits key={invitation.id} invitation={invitation} />}
           {invitation && <OneMorePlace invitation={invitation} />}
           {detail.isOpenToNetwork ? (

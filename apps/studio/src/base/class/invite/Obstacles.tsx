@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { TouchButton } from '../../ui/TouchButton.tsx';
 import { Modal } from '../Modal.tsx';
 import { change } from './invite-store.ts';
+import { useIsOwner } from './roles.ts';
 import styles from './InviteDialog.module.css';
 
 export function OnlyThisMachine() {
@@ -15,11 +16,24 @@ export function OnlyThisMachine() {
   );
 }
 
-export function NoJail({ reason }: { readonly reason: NonNullable<ClassDetail['noJail']> }) {
+interface NoJailProps {
+  readonly detail: ClassDetail;
+  /** The invitation that records the owner's consent. */
+  readonly invitation: InvitationDetail | undefined;
+}
+
+export function NoJail({
+  detail: { noJail: reason, isGuestCodeRefused },
+  invitation,
+}: NoJailProps) {
+  const mayAllow = useIsOwner() && isGuestCodeRefused === true && invitation !== undefined;
   return (
     <p className={styles['warning']} role="note">
-      <b>Workers run without a jail here.</b> With Edit, people run code as your user, and only V8
-      keeps it from your files and the token. Give Edit only to people you trust, or{' '}
+      <b>Workers run without a jail here.</b>{' '}
+      {isGuestCodeRefused === true
+        ? 'So people can follow, vote and use the Lab, but cannot run functions, and the class cannot buy. If you allow that, only V8 keeps their code from your files and the token.'
+        : 'Only V8 keeps the code of people with Edit or Present from your files and the token.'}{' '}
+      To get a jail,{' '}
       {reason === 'missing' ? (
         <>
           install <code>bubblewrap</code> and restart. Ubuntu 24.04 also needs an AppArmor profile:
@@ -27,6 +41,15 @@ export function NoJail({ reason }: { readonly reason: NonNullable<ClassDetail['n
         </>
       ) : (
         'run Stormglass on Linux with bubblewrap, for example in a virtual machine.'
+      )}{' '}
+      {mayAllow && (
+        <TouchButton
+          onClick={() =>
+            void change('PATCH', `/invitations/${invitation.id}`, { allowsUnjailedCode: true })
+          }
+        >
+          Allow guests’ code for this class
+        </TouchButton>
       )}
     </p>
   );

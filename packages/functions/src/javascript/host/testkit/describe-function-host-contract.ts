@@ -446,6 +446,73 @@ function describeRequests({ define, openStage }: Suite): void {
     ]);
   });
 
+  describe('work that is not awaited', () => {
+    const STEPS = `const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+      const move = async (cloud, between) => {
+        await cloud.put('a', 1);
+        await between();
+        await cloud.put('b', 1);
+      };`;
+
+    /** Reads and short sleeps are answered later, and long sleeps never. */
+    async function play(body: string) {
+      const stage = openStage();
+      const outcome = await stage.run(define(`${STEPS} export default ${body}`), {
+        answer: (request, reply) => {
+          if (request.type === 'get') setImmediate(() => reply(value('1')));
+          else if (request.type !== 'sleep') reply({ status: 'done' });
+          else if (request.delayMs < 1_000) setImmediate(() => reply({ status: 'done' }));
+        },
+      });
+      const written = stage.requests.flatMap((one) => (one.type === 'put' ? one.key : []));
+      return { outcome, written, logs: stage.logs };
+    }
+
+    test.each([
+      `(cloud) => { move(cloud, () => cloud.get('x')); return 1 }`,
+      `async (cloud) => { move(cloud, () => cloud.sleep(1)); return 1 }`,
+      `(cloud) => { move(cloud, () => cloud.sleep(1)); return 1 }`,
+      `async (cloud) => {
+        AbortSignal.timeout(60_000);
+        clearTimeout(setTimeout(() => {}, 60_000));
+        ['a', 'b'].forEach(async (key) => cloud.put(key, await cloud.get(key)));
+        return 1;
+      }`,
+    ])('is a part of the call: %s', async (body) => {
+      const outcome = { status: 'returned', value: '1' };
+      expect(await play(body)).toEqual({ outcome, written: ['a', 'b'], logs: [] });
+    });
+
+    test('fails the call if it throws', async () => {
+      const { outcome } = await play(`(cloud) => {
+        move(cloud, async () => { await cloud.get('x'); throw new Error('late') });
+      }`);
+      expect(outcome).toMatchObject({ status: 'failed', failure: { error: { message: 'late' } } });
+    });
+
+    test.each(['pause(60_000)', 'cloud.sleep(60_000)'])(
+      '%s from before the return is dropped, and fails a call that has written since',
+      async (wait) => {
+        const raced = await play(`async (cloud) => {
+          await Promise.race([${wait}, cloud.get('x')]);
+          cloud.put('a', 1);
+        }`);
+        expect(raced).toMatchObject({
+          outcome: { status: 'returned' },
+          logs: [expect.stringContaining('was still pending')],
+        });
+        const { outcome } = await play(`(cloud) => {
+          ${wait}.then(() => cloud.put('b', 1));
+          cloud.get('x').then(() => cloud.put('a', 1));
+        }`);
+        expect(outcome).toMatchObject({
+          status: 'failed',
+          failure: { detail: expect.stringContaining('Only a part of that work would commit') },
+        });
+      },
+    );
+  });
+
   test('an update of a key inside its own change throws, and one of another key does not', async () => {
     const source = `export default async (cloud) => {
       const inside = (key) => cloud.update('n', async () => cloud.update(key, () => 1));
@@ -536,17 +603,6 @@ function describeRequests({ define, openStage }: Suite): void {
       reply({ status: 'refused', failure: refusal });
     };
     expect(await openStage().failure(definition, { answer })).toMatchObject(refusal);
-  });
-
-  test('a call that has returned receives no more replies', async () => {
-    const stage = openStage();
-    const replies = new PendingReplies();
-    const definition = define(
-      'export default (cloud) => { cloud.get("k").then(() => cloud.get("late")); return 1 }',
-    );
-    expect(await stage.result(definition, { answer: replies.answer })).toBe(1);
-    replies.next(value('5'));
-    expect(stage.requests).toEqual([{ type: 'get', keys: ['k'] }]);
   });
 }
 
