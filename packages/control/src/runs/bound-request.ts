@@ -313,7 +313,7 @@ export function forClient(
     ...(checkpoint && { checkpoint }),
     ...(lostValidations !== undefined && { lostValidations }),
     ...(tryNumber !== undefined && { tryNumber }),
-    ...(watched && { watched }),
+    ...(watched && { watched, grounds: answer.grounds }),
     sessionToken,
     failure,
     workers,

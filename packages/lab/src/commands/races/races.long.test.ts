@@ -272,7 +272,7 @@ describe('the level of a search', () => {
     expect(await shop.races(...show)).toEqual(
       says(
         1,
-        /"causal" in triggers\/show.json and triggers\/ask.json\.\n.*as triggers\/show runs it/u,
+        /"causal-cut" in triggers\/show.json and triggers\/ask.json\.\n.*as triggers\/show runs it/u,
       ),
     );
     expect(await shop.races(...show, '--level', 'causal')).toEqual(says(0, 'as --level says'));
