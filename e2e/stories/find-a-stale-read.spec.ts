@@ -103,13 +103,8 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await expect(page).toHaveURL(new RegExp(`${reader}\\?t=\\d+&key=price`, 'u'));
   await expect(page.getByTestId('step-sentence')).toContainText('quote reads a stale price');
   await page.goBack();
-  await version.getByRole('link', { name: 'All runs that got this version' }).click();
-  await expect(page.getByRole('cell', { name: /^user \d\b/u })).toHaveText([
-    /7/u,
-    /3/u,
-    /2/u,
-    /1/u,
-  ]);
+  await version.getByRole('link', { name: 'What did it reach?' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('4 runs');
 
   await studio.find('stale', 'Runs with a stale read');
   await expect(page.getByLabel('a stale read')).toBeChecked();

@@ -14,6 +14,7 @@ import { compareCompositions } from './evaluations/composition-table.ts';
 import { measureCounter } from './measurements/counter.ts';
 import { measureDeploys } from './measurements/deploys.ts';
 import { measureEditor } from './measurements/editor.ts';
+import { measureAcrossRuns } from './measurements/across-runs.ts';
 import { measureForgetting } from './measurements/forgetting.ts';
 import { measureGlobals } from './measurements/globals.ts';
 import { measureGrowth } from './measurements/growth.ts';
@@ -68,6 +69,7 @@ const benches: ReadonlyMap<string, Bench> = new Map([
   ['streams', { does: '10,000 rows singly, and in chunks of 100', run: measureStreams }],
   ['globals', { does: "web globals and Node's modules, beside Node", run: measureGlobals }],
   ['polls', { does: 'the requests that idle pages repeat', run: measurePolls }],
+  ['across-runs', { does: 'a replay, a reach, and what they record', run: measureAcrossRuns }],
   ['forgetting', { does: 'one key behind few and many unrelated runs', run: measureForgetting }],
   ['bodies', { does: 'bodies with millions of fields or items', run: measureBodies }],
   ['editor', { does: 'a drag and a key among 100 nodes, in Chromium', run: measureEditor }],

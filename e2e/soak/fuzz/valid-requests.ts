@@ -216,6 +216,7 @@ export class ValidRequests {
       'POST /count': { prefix: 'k', where: { $key: { lt: 'l' } }, limit: 2 },
       'POST /key-summaries': { keys: ['kept', 'absent'] },
       'POST /key-lookups': { keys: [{ key: 'kept' }, { key: 'kept', etag: 'replaced' }] },
+      'POST /replays': { of: ['dags/composition'], last: 2 },
       'POST /examples/{id}/install': { restoreKeys: true },
       'POST /sign-in': { secret: 'secret', name: 'Kim' },
       ...CLASS_BODIES,

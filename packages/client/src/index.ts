@@ -136,6 +136,7 @@ export {
   putIndex,
   queryKeys,
 } from './routes/queries.ts';
+export { compareInvocations, getReach, replayRuns } from './routes/across-runs.ts';
 export { lookUpKeys } from './routes/key-lookups.ts';
 export {
   changeInvitation,

@@ -576,3 +576,34 @@ export {
   positionsOfRange,
   prefixOfScan,
 } from './events/query-facts.ts';
+export {
+  type ComparedRow,
+  type ComparedSide,
+  isDefinitionPath,
+  type Reach,
+  reach,
+  type ReachQuery,
+  reachQuery,
+  type ReachRow,
+  type ReplayBody,
+  replayBody,
+  type Replayed,
+  replayed,
+  REPLAYED_RUNS_DEFAULT,
+  type ReplayedRun,
+  type ReplayReason,
+  type RunComparison,
+  runComparison,
+} from './http/across-runs.ts';
+export { compareRuns } from './events/compare-runs.ts';
+export { areEqualValues } from './events/incidental.ts';
+export {
+  factsOfTrace,
+  failedResult,
+  lastAttemptsIn,
+  type RunFact,
+  type RunFacts,
+  valueOfArguments,
+  valueOfKeyPreview,
+  valueOfPreview,
+} from './events/run-facts.ts';

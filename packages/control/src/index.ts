@@ -76,6 +76,7 @@ export {
   isOneOf,
   marksOf,
   newestFirst,
+  partsAmong,
   type RunFilter,
   type TargetFilter,
 } from './ports/run-filter.ts';
@@ -110,9 +111,11 @@ export {
   type InvocationTarget,
   makeProgram,
   parseProgram,
+  partsOf,
   type Program,
   unpublishedId,
   type VersionReference,
+  withoutInvoked,
 } from './protocol/program.ts';
 export {
   beginningOf,
@@ -253,3 +256,7 @@ export {
 export { asDelivery } from './requests/as-delivery.ts';
 export { responseRulesOf } from './requests/response-rules.ts';
 export { OTHER_CONTENT } from './runs/inherited-requests.ts';
+export { Replays } from './replay/replays.ts';
+export type { Past, PastState } from './replay/past.ts';
+export { codeDigestOf } from './replay/code-digest.ts';
+export { textOfBody } from './replay/replayed-requests.ts';

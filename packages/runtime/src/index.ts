@@ -1,6 +1,7 @@
 /**
  * The runtime's public exports: the roles, and the ports that they depend on.
  */
+export { type InvokedVersion, invokedVersions, joinInvoked } from './schemas/invoked-versions.ts';
 export { Cache, type CacheStatistics } from './cache/cache.ts';
 export type { WriteClocks } from './cache/writer.ts';
 export { compactedEvent } from './cluster/compaction.ts';
@@ -402,3 +403,11 @@ export { taggedDigits } from './protocol/values/drawn-uuids.ts';
 export { answeredIn, lostWorkIn } from './protocol/values/receipts.ts';
 export { idOfRequest } from './gateway/judge/earlier-request.ts';
 export { textOfKeyedRequests } from './protocol/values/keyed-requests.ts';
+export {
+  type DeferredRequest,
+  type ReplayAnswer,
+  type ReplayedSettings,
+  replayedSettings,
+  type ReplayListener,
+  type ReplayStep,
+} from './protocol/values/replay.ts';

@@ -58,6 +58,10 @@ const OPTIONS = /** @type {const} */ ({
   strict: { type: 'boolean' },
   'no-strict': { type: 'boolean' },
   budget: { type: 'string' },
+  last: { type: 'string' },
+  published: { type: 'boolean' },
+  back: { type: 'boolean' },
+  skip: { type: 'string', multiple: true },
 });
 
 /**
@@ -73,6 +77,7 @@ const OPTIONS = /** @type {const} */ ({
  * @property {string} summary
  * @property {string} details
  * @property {Record<string, string>} [options] the help of each, by its usage
+ * @property {string} [ownExitCodes] for a command that asks a server, and has other exit codes than the usual
  * @property {string} [exitCodes] only for a command that asks no server, and so takes no options for one
  */
 
@@ -99,6 +104,35 @@ assistants. It needs no server.`,
     details: `Adds the missing files that \`new\` would write, except the notes. It overwrites
 only stormglass.d.ts and .stormglass/, so run it again after an upgrade. It needs no server.`,
     options: { '--python': 'a Python function, with a test for `python3 -m unittest` or pytest' },
+  },
+  replay: {
+    operands: '[NAME|ID…]',
+    summary: 'find the past runs that would end differently with the current folder',
+    details: `Each run gets the values, responses, times and UUIDs that it got then. Nothing is written or sent.
+NAME is a function or a DAG, and ID a run. Without either, it takes the runs that called a changed
+definition, or any definition if none has changed.
+
+  stormglass replay applyDiscount --last 200`,
+    options: {
+      '--last N': 'how many of the newest runs; by default 50, at most 500',
+      '--published': 'replay the published code instead of the folder',
+      '--allow cannot': 'exit with 0 although some runs cannot be replayed',
+    },
+    ownExitCodes:
+      '0 all are the same, 1 a run differs, 2 wrong usage or refused, 3 no server answers,\n4 a run cannot be replayed, or there are none',
+  },
+  reach: {
+    operands: 'KEY[@ETAG]',
+    summary: 'list the runs, keys and requests that a version of a key may have influenced',
+    details: `Without ETAG it follows the current version. --json prints one row per line.
+
+  stormglass reach price:tax@7tk0i93afi --skip keys/seat:`,
+    options: {
+      '--back': 'ask where the version came from',
+      '--skip NAME': 'such as keys/seat: or functions/hold; may be repeated',
+    },
+    ownExitCodes:
+      '0 done, 1 unknown version or refused, 2 wrong usage, 3 no server answers,\n4 the history has gaps',
   },
   races: {
     operands: '[NAME] [JSON]',
@@ -447,10 +481,13 @@ function optionsOf(name) {
 
 /** @param {CommandName} name */
 function endOfHelp(name) {
-  const { exitCodes } = /** @type {Command} */ (COMMANDS[name]);
+  const {
+    exitCodes,
+    ownExitCodes = '0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no server answers',
+  } = /** @type {Command} */ (COMMANDS[name]);
   return exitCodes === undefined
     ? `The variable STORMGLASS_TOKEN has the server's token, if it needs one.
-Exit codes: 0 done, 1 refused or failed, 2 wrong usage or unreadable input, 3 no server answers.`
+Exit codes: ${ownExitCodes}.`
     : `Exit codes: ${exitCodes}.`;
 }
 
@@ -550,7 +587,8 @@ export function readCall(name, args, env) {
     throw wrongUsage('The value comes from standard input, and is not an argument.');
   if (extra !== undefined) throw wrongUsage(`'${extra}' is one argument too many.`);
   for (const [at, operand] of expected.entries()) {
-    if (operands[at] === '') throw wrongUsage(`${operand.replaceAll(/\W/gu, '')} is empty.`);
+    if (operands[at] === '')
+      throw wrongUsage(`${operand.replaceAll(/(?<=.)\[.*|[^\w|]/gu, '')} is empty.`);
     if (operands[at] === undefined && !operand.startsWith('['))
       throw wrongUsage(`${operand.replace('…', '')} is missing.`);
   }

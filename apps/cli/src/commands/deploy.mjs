@@ -203,6 +203,34 @@ async function readBundle({ server, options }, reader) {
 }
 
 /**
+ * The folder's functions and DAGs, and the names of those that a deploy would change. The server stores the
+ * large files that they need, and nothing else.
+ *
+ * @param {CommandCall} call
+ * @returns {Promise<{ draft: { functions?: { name: string }[], dags?: { name: string }[] }, changed: string[] }>}
+ */
+export async function draftOfFolder(call) {
+  const reader = new FolderReader(resolve('.'));
+  const bundle = await readBundle(call, reader);
+  for (const [name, failure] of bundle.unread) if (await hasInPython(call, name)) throw failure;
+  await sendBlobs(call, bundle);
+  const trial = {
+    ...call,
+    operands: [],
+    options: { ...call.options, 'dry-run': true, 'take-over': true },
+  };
+  const { created, updated } = await send(trial, reader, bundle).catch((error) => {
+    const { exitCode, problem } = failureOf(error);
+    throw exitCode === EXIT_CODES.refused
+      ? new CommandFailure(exitCode, bundle.locate(problem))
+      : error;
+  });
+  const { functions, dags } = JSON.parse(bundle.text);
+  const changed = [...created, ...updated].filter((name) => /^(?:functions|dags)\//u.test(name));
+  return { draft: { functions, dags }, changed };
+}
+
+/**
  * With `--move`, the moves tell what becomes of the suspended runs.
  *
  * @param {Awaited<ReturnType<typeof post>>} answer

@@ -17,6 +17,8 @@ import { move } from './move.mjs';
 import { endWithReader, print, remark, report } from '../base/output.mjs';
 import { deleteIndex, listIndexes, query } from './queries.mjs';
 import { races } from './races.mjs';
+import { reach } from './reach.mjs';
+import { replay } from './replay.mjs';
 import { resume } from './resume.mjs';
 import { runs } from './runs.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
@@ -29,6 +31,8 @@ const RUNNERS = {
   rollback,
   invoke,
   races,
+  replay,
+  reach,
   resume,
   runs,
   retry,

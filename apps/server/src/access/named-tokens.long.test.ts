@@ -15,7 +15,7 @@ import { makeTestClass } from '../testkit/test-class.ts';
 import { startTestMachines } from '../testkit/test-machines.ts';
 
 const IN_MAIN =
-  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|deleted|invocations|holds|keys?|key-replicas|usage|indexes|examples|outbound-hosts|secrets|copies|projects|bundles?)\\b';
+  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|deleted|invocations|holds|keys?|key-replicas|usage|indexes|examples|outbound-hosts|secrets|reach|replays|copies|projects|bundles?)\\b';
 
 /** The first match counts. A route that matches nothing is the owner's. */
 const NEEDS: readonly (readonly [string, TokenRole | 'owner'])[] = [

@@ -110,6 +110,9 @@ import { loadedHostsOf, loadOutboundSettings } from '../spaces/outbound-settings
 import { ServerSpaces } from '../spaces/server-spaces.ts';
 import { warmingOf } from '../spaces/warm-functions.ts';
 import type { EndpointsAccess } from '../spaces/endpoints-access.ts';
+import { comparisonRoute } from '../api/routes/comparison.ts';
+import { reachRoute } from '../api/routes/reach.ts';
+import { replayRoute } from '../api/routes/replays.ts';
 
 declare module 'fastify' {
   interface FastifyInstance {
@@ -318,6 +321,9 @@ const routesOfSpace = (context: ServerContext): readonly Endpoint[] => [
   ...holdRoutes(context),
   ...keyRoutes(context),
   keyLookupRoute(context),
+  reachRoute(context),
+  comparisonRoute(context),
+  replayRoute(context),
   usageRoute(context),
   forgetRoute(context),
   ...queryRoutes(context),

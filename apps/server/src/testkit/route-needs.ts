@@ -4,7 +4,7 @@
 import type { AccessRole } from '@stormglass/contract';
 
 const IN_SPACE =
-  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|holds|deleted|invocations|keys?|key-prefixes|key-lookups|key-summaries|key-replicas|usage|indexes|examples|outbound-hosts|secrets|copies|projects|bundles?|cluster$|cluster/workers/x/cache)';
+  '(functions|blobs|blob-lookups|dags|triggers|traffic|api-keys|holds|deleted|invocations|keys?|key-prefixes|key-lookups|key-summaries|key-replicas|usage|indexes|examples|outbound-hosts|secrets|reach|replays|copies|projects|bundles?|cluster$|cluster/workers/x/cache)';
 
 /** The first match counts. A route that matches nothing is the owner's. */
 const NEEDS: readonly (readonly [string, AccessRole | 'nothing'])[] = [

@@ -18,7 +18,12 @@ import {
 import { memoryStore, type Ports, type Role, roleMessage, type Store } from '@stormglass/runtime';
 import { pino } from 'pino';
 import { onTestFinished } from 'vitest';
-import { type Cluster, WITHOUT_FOLDER } from '../adapters/cluster/cluster.ts';
+import {
+  announceIn,
+  type Cluster,
+  type ValueChanges,
+  WITHOUT_FOLDER,
+} from '../adapters/cluster/cluster.ts';
 import { Eras } from '../adapters/cluster/eras.ts';
 import { Incarnations } from '../adapters/cluster/incarnations.ts';
 import { nodePorts } from '../adapters/cluster/node-ports.ts';
@@ -57,6 +62,8 @@ interface TestClusterOptions {
   /** By default all time is running time. */
   readonly processPauseUs?: Ports['processPauseUs'];
   readonly onEvent?: () => void;
+  /** Gets the replaced values, so that a history can keep them. */
+  readonly valueChanges?: ValueChanges;
   /** Takes the cluster's `close`, for a caller outside a test. */
   readonly atEnd?: (close: () => Promise<void>) => void;
 }
@@ -124,6 +131,7 @@ export async function startTestCluster({
   restarts,
   processPauseUs,
   onEvent,
+  valueChanges,
   tuning,
   atEnd = onTestFinished,
 }: TestClusterOptions = {}): Promise<TestCluster> {
@@ -149,7 +157,7 @@ export async function startTestCluster({
     random: systemRandom(),
     writtenPrefixesOf,
     transport,
-    events,
+    events: valueChanges ? { ...events, onReplaced: announceIn(valueChanges) } : events,
     processPauseUs,
   };
   const incarnation = await new Incarnations(ownStore).next('api');
@@ -169,6 +177,7 @@ export async function startTestCluster({
   atEnd(close);
   return {
     hub,
+    valueChanges,
     client: roles.client,
     ring: roles.ring,
     compactor: roles.compactor,

@@ -37,6 +37,12 @@ const NotFound = lazyComponent(async () => (await import('./NotFound.tsx')).NotF
 const RunsScreen = lazyComponent(
   async () => (await import('../inspect/runs/RunsScreen.tsx')).RunsScreen,
 );
+const CompareScreen = lazyComponent(
+  async () => (await import('../inspect/across/CompareScreen.tsx')).CompareScreen,
+);
+const ReachScreen = lazyComponent(
+  async () => (await import('../inspect/across/ReachScreen.tsx')).ReachScreen,
+);
 const KeysScreen = lazyComponent(
   async () => (await import('../operate/keys/KeysScreen.tsx')).KeysScreen,
 );
@@ -179,6 +185,12 @@ function ServerScreens() {
           <RunsScreen />
         </Route>
         <Route path="/runs/:run/why">{({ run }) => <WhyScreen key={run} invocation={run} />}</Route>
+        <Route path="/compare">
+          <CompareScreen />
+        </Route>
+        <Route path="/reach">
+          <ReachScreen />
+        </Route>
         <Route path="/keys">
           <KeysForTyping />
         </Route>

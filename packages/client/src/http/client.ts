@@ -126,7 +126,7 @@ export const spacePath = (space: string): string => `/api/v1/spaces/${segmentOf(
 /** Matches the root of the paths that exist in every space. */
 const SPACE_ROOT = new RegExp(
   '^/api/v1(?=/(?:functions|dags|triggers|traffic|api-keys|secrets|outbound-hosts|bundle|' +
-    'usage|forget|holds|indexes|query|count|blob|projects|' +
+    'usage|forget|holds|indexes|query|count|blob|projects|reach|replays|' +
     'deleted|invocations|key|examples|cluster(?:$|/workers/[^/]+/cache)))',
   'u',
 );

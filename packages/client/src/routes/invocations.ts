@@ -173,6 +173,7 @@ export const getInvocation = (
 type TextFilter =
   | 'dag'
   | 'function'
+  | 'calls'
   | 'status'
   | 'consistency'
   | 'trigger'
@@ -197,7 +198,14 @@ export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: stri
     | undefined;
 } & {
   readonly [
-    Name in 'pinned' | 'retried' | 'dismissed' | 'restarted' | 'wholeName' | 'wholeNumber'
+    Name in
+      | 'trials'
+      | 'pinned'
+      | 'retried'
+      | 'dismissed'
+      | 'restarted'
+      | 'wholeName'
+      | 'wholeNumber'
   ]?: boolean | undefined;
 } & {
   readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request']?:

@@ -8,6 +8,7 @@ import { line, ofNode, segment } from './envelope.ts';
 import { lattice } from './merge-facts.ts';
 import { readCandidate } from './read-candidate.ts';
 import { siblingPreview } from './value-preview.ts';
+import { expiresAt } from '../values/expiry.ts';
 
 export const cacheRead = z.object({
   kind: z.literal('cache.read'),
@@ -52,6 +53,8 @@ export const cacheRead = z.object({
   line,
   /** The first 16 requirements on later reads that this read has raised; omitted if there are none. */
   raised: versionVectors.optional(),
+  /** If this time had passed, the function got no value. */
+  expiresAt,
 });
 
 /** No copy would do for a read, so its run starts again. */

@@ -84,6 +84,24 @@ export const functionRetried = z.object({
   error: z.object({ type: z.string(), name: z.string(), message: z.string() }),
 });
 
+/** A call of `cloud.start`, `cloud.resume` or `cloud.cancel`. It takes effect when its run commits. */
+export const functionDeferred = z.object({
+  kind: z.literal('function.deferred'),
+  ...ofNode,
+  operation: z.enum(['start', 'resume', 'cancel']),
+  /** The function or DAG to start, or the id of the run to signal, or its DAG and name as JSON text. */
+  target: z.string(),
+  /**
+   * JSON text of each argument of a start, cut like those of a call. A resume has its value under the name of
+   * its wait.
+   */
+  arguments: z.record(z.string(), z.string()),
+  /** The time for which a start is planned, as the function gave it. */
+  startAt: z.string().optional(),
+  /** A cancellation also applies to a failed run. */
+  takesFailed: z.literal(true).optional(),
+});
+
 /** The session metadata that travels to the next node. */
 export const functionTriggered = z.object({
   kind: z.literal('function.triggered'),

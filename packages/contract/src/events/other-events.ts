@@ -22,6 +22,9 @@ export const messageReceived = z.object({
   bytes: z.number(),
 });
 
+/** The values of `together` in the reads that were made to answer it. */
+const rowReads = z.array(z.number()).optional();
+
 /** A call of `cloud.list`. */
 export const keysListed = z.object({
   kind: z.literal('keys.listed'),
@@ -31,8 +34,8 @@ export const keysListed = z.object({
   /** The most keys that the call asked for. With fewer, it has found all. */
   limit: z.number().optional(),
   count: z.number(),
-  /** The first ten. */
   keys: z.array(z.string()),
+  rowReads,
   durationUs: z.number(),
   line,
 });
@@ -61,8 +64,11 @@ export const keysQueried = z.object({
   isCount: z.boolean().optional(),
   /** The rows of the page, or the result of a count. */
   count: z.number(),
-  /** The first ten of a page. */
+  /** Those of the page. */
   keys: z.array(z.string()),
+  rowReads,
+  /** The cursor that the call got. */
+  next: z.string().optional(),
   /** The page has a cursor. */
   hasMore: z.boolean().optional(),
   durationUs: z.number(),

@@ -11,7 +11,7 @@ type Read = z.infer<typeof cacheRead>;
 /** The fields of a read that follow from the state that it returns. */
 export type ReadSummary = Pick<
   Read,
-  'version' | 'siblings' | 'lattice' | 'bytes' | 'etag' | 'preview' | 'values'
+  'version' | 'siblings' | 'lattice' | 'bytes' | 'etag' | 'preview' | 'values' | 'expiresAt'
 >;
 
 /** A read that was served the cache's live copy, without a fetch. */

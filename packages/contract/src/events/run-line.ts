@@ -36,7 +36,7 @@ const OF_NODE = 'invocation attempt node worker executor';
 const PIN = 'worker key version invocation attempt';
 const READ =
   `${OF_NODE} key outcome version siblings lattice etag preview rule required found held together ` +
-  'allSiblings validated arrival from bytes durationUs commitsAfter line raised';
+  'allSiblings validated arrival from bytes durationUs commitsAfter line raised expiresAt';
 
 /** The meaning of each letter. */
 export const lineEvents: Readonly<Record<string, LineEvent>> = {

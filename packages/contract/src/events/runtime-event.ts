@@ -14,6 +14,7 @@ import {
 import { envelope } from './envelope.ts';
 import { fetchFinished } from './fetch-events.ts';
 import {
+  functionDeferred,
   functionFinished,
   functionRetried,
   functionSkipped,
@@ -52,6 +53,7 @@ const runtimeEvents = [
   functionTriggered,
   functionSkipped,
   functionRetried,
+  functionDeferred,
   cacheRead,
   cacheRefused,
   cacheWrite,

@@ -18,7 +18,7 @@ export interface RestingWrite {
   readonly reads: readonly Read[];
 }
 
-/** A list asks the store, so it can miss only a later commit. Its trace names only its first keys. */
+/** A list asks the store, so it can miss only a later commit. An older trace may name only its first keys. */
 function listCovers(
   { prefix, after = '', keys, count, limit = Math.max(1, count) }: Listed,
   key: string,

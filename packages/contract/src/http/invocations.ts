@@ -375,6 +375,8 @@ export const invocationProgram = z.object({
   /** `current` is absent where the function has been deleted. */
   functions: z.array(
     functionDetail.extend({
+      /** The run has reached it only through `cloud.invoke`. */
+      isInvoked: z.boolean().optional(),
       current: z
         .object({
           name: z.string(),

@@ -8,7 +8,10 @@ const counts = {
   /** For a function, the invocations of it alone. */
   runs: z.number(),
   failed: z.number(),
-  /** Only for a function: its runs together with its calls in DAGs, and those of them that failed. */
+  /**
+   * For a function, and for a DAG that other runs have called: its runs together with its calls as a node and
+   * through `cloud.invoke`, and those of them that failed.
+   */
   calls: z.number().optional(),
   errors: z.number().optional(),
 };

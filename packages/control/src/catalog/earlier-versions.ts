@@ -3,7 +3,12 @@
  */
 import type { Dag, FunctionDefinition } from '@stormglass/core';
 import type { BroughtDefinitions } from '@stormglass/runtime';
-import type { Definition, Program, VersionReference } from '../protocol/program.ts';
+import {
+  type Definition,
+  partsOf,
+  type Program,
+  type VersionReference,
+} from '../protocol/program.ts';
 import type { Definitions } from './definitions.ts';
 import { reachOf } from './invoked-names.ts';
 
@@ -48,7 +53,7 @@ export async function loadEarlierDefinitions(
   atMs: number,
 ): Promise<BroughtDefinitions | undefined> {
   const isDag = program.kind === 'dag';
-  const knownDags = await versionsOf(dags, isDag ? [program, ...program.subDags] : []);
+  const knownDags = await versionsOf(dags, partsOf(program, 'dag'));
   const knownFunctions = await versionsOf(functions, program.functions);
   const root = (isDag ? knownDags : knownFunctions)?.get(program.name);
   if (knownDags === undefined || knownFunctions === undefined || root === undefined)

@@ -14,7 +14,7 @@ import {
   type TraceText,
 } from '../ports/run-history.ts';
 import { machineOfInvocation } from '../protocol/invocation-id.ts';
-import type { DefinitionKind, Program } from '../protocol/program.ts';
+import { type DefinitionKind, partsOf, type Program } from '../protocol/program.ts';
 import {
   draftedGraphOf,
   hasRunFailed,
@@ -316,7 +316,8 @@ export class RunDirectory {
     const { program } = (kept === undefined ? (found ?? (await this.find(id))) : undefined) ?? {};
     if (program === undefined) return kept;
     const dags: Dag[] = [];
-    for (const reference of program.kind === 'dag' ? [program, ...program.subDags] : []) {
+    for (const reference of partsOf(program, 'dag')) {
+      if (reference.isInvoked) continue;
       const drafted = found && reference === program ? draftedGraphOf(found) : undefined;
       const dag = drafted ?? (await catalog.dags.version(reference));
       if (dag === undefined) return undefined;

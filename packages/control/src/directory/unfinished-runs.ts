@@ -23,8 +23,8 @@ interface SearchDependencies {
 
 const NONE: RunPage = { runs: [], reached: 0 };
 
-const needsRecord = ({ argument = '', name, pinned }: RunFilter): boolean =>
-  argument !== '' || (name ?? pinned) !== undefined;
+const needsRecord = ({ argument = '', name, pinned, calls, trials }: RunFilter): boolean =>
+  argument !== '' || (name ?? pinned ?? calls ?? trials) !== undefined;
 
 const cohortsOf =
   (filter: RunFilter) =>

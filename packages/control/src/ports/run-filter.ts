@@ -1,7 +1,12 @@
 /**
  * The filter of a search for runs.
  */
-import type { DefinitionKind, Program } from '../protocol/program.ts';
+import {
+  type DefinitionKind,
+  partsOf,
+  type Program,
+  type VersionReference,
+} from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
 
 /** Where a match must begin and end. */
@@ -25,6 +30,10 @@ export interface RunFilter extends Boundaries {
   /** Only runs with a smaller ordinal. */
   readonly before?: number | undefined;
   readonly targets: readonly TargetFilter[];
+  /** Runs that called one of these, as their target or at any depth. */
+  readonly calls?: readonly TargetFilter[] | undefined;
+  /** With `false`, drafts and dry runs are left out. */
+  readonly trials?: boolean | undefined;
   readonly name?: string | undefined;
   readonly trigger?: readonly string[] | undefined;
   readonly status?: readonly string[] | undefined;
@@ -81,6 +90,15 @@ export const isOfTargets = (
   { kind, id }: Pick<Program, 'kind' | 'id'>,
   targets: RunFilter['targets'],
 ): boolean => targets.every((target) => target.kind === kind && target.ids.includes(id));
+
+/** The parts of the program that are among these definitions. Its run need not have called them. */
+export const partsAmong = (
+  program: Program,
+  definitions: readonly TargetFilter[],
+): readonly VersionReference[] =>
+  definitions.flatMap(({ kind, ids }) =>
+    partsOf(program, kind).filter(({ id }) => ids.includes(id)),
+  );
 
 export const isOfOrigin = (run: RunOrigin, filter: RunFilter): boolean =>
   isOfTargets(run.program, filter.targets) &&

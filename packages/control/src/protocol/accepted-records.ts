@@ -9,6 +9,7 @@ import {
   keyedRequest,
   requestClaim,
   type ResponseRecord,
+  invokedVersions,
   storedAnswer,
   responseRules,
   storedDag,
@@ -90,6 +91,10 @@ const waitingState = z.object({
   isCancelled: z.boolean().optional(),
   /** The number of restarts in earlier segments: all attempts except the first of each segment. */
   restarts: z.number().optional(),
+  /** What earlier segments have called through `cloud.invoke`. */
+  invoked: invokedVersions.optional(),
+  /** An earlier segment has drawn from the run's seed. */
+  usedSeed: z.boolean().optional(),
   /** Whether item results of this run have been saved in separate parts. */
   hasParts: z.boolean().optional(),
   /** The paths of results that were not saved. After a move, they can no longer be derived from the DAG. */

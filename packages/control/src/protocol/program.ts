@@ -1,6 +1,7 @@
 /**
  * A program names the exact versions that a run used: of its DAG or function, and of the DAG's parts.
  */
+import type { InvokedVersion } from '@stormglass/runtime';
 import type { Dag, FunctionDefinition, FunctionName, RunLimit } from '@stormglass/core';
 
 export type Definition = Dag | FunctionDefinition;
@@ -12,6 +13,8 @@ export interface VersionReference {
   /** The name at the time of the run. */
   readonly name: string;
   readonly version: number;
+  /** The run has reached it only through `cloud.invoke`. */
+  readonly isInvoked?: true;
 }
 
 /** The newest version of a function or DAG that has limits. */
@@ -33,6 +36,9 @@ export interface Program extends VersionReference {
 
 /** Marks the name of a sub-DAG in the stored form. No name has a colon. */
 const SUB_DAG = 'dag:';
+
+/** Marks the name of a definition that `cloud.invoke` has called. These come last in the stored form. */
+const INVOKED = 'invoked:';
 
 /** The id that a draft's runs use if no definition had the draft's name yet. */
 export const unpublishedId = (name: string): string => `draft:${name}`;
@@ -60,7 +66,10 @@ export function parseProgram(text: string): Program {
   const functions: VersionReference[] = [];
   const subDags: VersionReference[] = [];
   for (let at = 4; at < words.length; at += 3) {
-    const reference = referenceAt(at);
+    const stored = referenceAt(at);
+    const reference: VersionReference = stored.name.startsWith(INVOKED)
+      ? { ...stored, name: stored.name.slice(INVOKED.length), isInvoked: true }
+      : stored;
     if (reference.name.startsWith(SUB_DAG))
       subDags.push({ ...reference, name: reference.name.slice(SUB_DAG.length) });
     else functions.push(reference);
@@ -72,6 +81,42 @@ export function parseProgram(text: string): Program {
     subDags,
     text,
   };
+}
+
+const EXTENDED_MAX = 64;
+
+/** The runs of one program mostly invoke the same versions, and share the result. */
+const extended = new WeakMap<Program, Map<string, Program>>();
+
+/** Adds what a run has called through `cloud.invoke`, which is known only once it has run. */
+export function withInvoked(
+  program: Program,
+  invoked: readonly InvokedVersion[] | undefined,
+): Program {
+  if (invoked === undefined) return program;
+  const words = new Set<string>();
+  for (const { kind, id, name, version } of invoked) {
+    const isOwn = partsOf(program, kind).some((own) => own.name === name);
+    if (!isOwn) words.add(` ${id} ${INVOKED}${kind === 'dag' ? SUB_DAG : ''}${name} ${version}`);
+  }
+  const added = [...words].toSorted().join('');
+  const known = extended.get(program) ?? new Map<string, Program>();
+  if (known.size >= EXTENDED_MAX) known.clear();
+  const whole = known.get(added) ?? parseProgram(program.text + added);
+  extended.set(program, known.set(added, whole));
+  return whole;
+}
+
+/** The program's functions, or its DAGs with the target first. */
+export function partsOf(program: Program, kind: DefinitionKind): readonly VersionReference[] {
+  if (kind === 'function') return program.functions;
+  return program.kind === 'dag' ? [program, ...program.subDags] : program.subDags;
+}
+
+/** The text of a program without what {@link withInvoked} has added. */
+export function withoutInvoked(text: string): string {
+  const at = text.indexOf(` ${INVOKED}`);
+  return at < 0 ? text : text.slice(0, text.lastIndexOf(' ', at - 1));
 }
 
 export type InvocationTarget =

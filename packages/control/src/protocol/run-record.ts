@@ -56,6 +56,8 @@ export interface RunRecord {
    * `cloud.invocation.startedAt`, if that is a schedule's planned time or the start of a retry's first run.
    */
   readonly nominalStartMs?: number | undefined;
+  /** The encrypted seed of an ended, traced run that has drawn from it. Only a replay may read it. */
+  readonly seed?: string | undefined;
   /** 0 until the run ends. */
   readonly durationUs: number;
   /** The time until a scheduler got an accepted run. */
@@ -122,6 +124,7 @@ const KEY_SOURCE_WORD = NOMINAL_START_WORD + 1;
 const DELIVERY_KEY_WORD = KEY_SOURCE_WORD + 1;
 const AWAITED_WORD = DELIVERY_KEY_WORD + 1;
 const API_KEY_WORD = AWAITED_WORD + 1;
+const SEED_WORD = API_KEY_WORD + 1;
 
 /** The optional words of the stored form, which most runs omit. */
 function optionalText({
@@ -135,6 +138,7 @@ function optionalText({
   name,
   nominalStartMs,
   wasAwaited,
+  seed,
 }: RunRecord): string {
   const moved = moves && encodeURIComponent(JSON.stringify(moves));
   const tail = [
@@ -146,6 +150,7 @@ function optionalText({
     related?.deliveryKey && encodeURIComponent(related.deliveryKey),
     wasAwaited === undefined ? undefined : Number(wasAwaited),
     related?.apiKey && encodeURIComponent(related.apiKey.toWellFormed()),
+    seed && encodeURIComponent(seed),
   ];
   const last = tail.slice(0, tail.findLastIndex((word) => word !== undefined) + 1);
   const times =
@@ -268,6 +273,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(word(NAME_WORD) !== '' && { name: decodeURIComponent(word(NAME_WORD)) }),
       ...(word(NOMINAL_START_WORD) !== '' && { nominalStartMs: Number(word(NOMINAL_START_WORD)) }),
       ...(word(AWAITED_WORD) !== '' && { wasAwaited: word(AWAITED_WORD) === '1' }),
+      ...(word(SEED_WORD) !== '' && { seed: decodeURIComponent(word(SEED_WORD)) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,

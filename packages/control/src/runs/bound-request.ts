@@ -52,6 +52,7 @@ export interface BoundRequest extends Omit<
   | 'shield'
   | 'seed'
   | 'clocks'
+  | 'replay'
   | 'recordsOnlyWrites'
   | 'sharesKey'
   | 'savesCheckpoint'
@@ -198,6 +199,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     startedAtMs: saved.startedAtMs,
     nominalStartMs: saved.nominalStartMs,
     seed: saved.seed && masking.unseal(saved.seed),
+    keptSeed: masking.dropsBodies(saved.id) ? undefined : saved.seed,
     // A run that ended before a restart counts as traced, so that its trace reports the events as lost.
     traced: request?.trace ?? true,
     answer: undefined,
@@ -205,6 +207,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     weight: 0,
     retry: segmentOf(run)?.retry,
     restarts: waiting?.restarts,
+    invoked: waiting?.invoked,
     times: saved.times,
   };
 }
@@ -314,6 +317,8 @@ export function forClient(
     ...(lostValidations !== undefined && { lostValidations }),
     ...(tryNumber !== undefined && { tryNumber }),
     ...(watched && { watched, grounds: answer.grounds }),
+    ...(answer.usedSeed && { usedSeed: true }),
+    ...(answer.invoked && { invoked: answer.invoked }),
     sessionToken,
     failure,
     workers,

@@ -4,7 +4,7 @@
  */
 import { type EmittedEvent, problemOf } from '@stormglass/contract';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
-import type { InvocationTarget, Program } from '../protocol/program.ts';
+import { type InvocationTarget, type Program, withInvoked } from '../protocol/program.ts';
 import { NOT_KEPT, type RunRecord } from '../protocol/run-record.ts';
 import {
   type ConsistencyLevel,
@@ -43,6 +43,8 @@ export interface InvocationRecord {
   readonly nominalStartMs?: RunRecord['nominalStartMs'];
   /** The secret from which the run's UUIDs and random numbers are derived. No route may return it. */
   readonly seed?: string | undefined;
+  /** The encrypted seed, for the history. */
+  readonly keptSeed?: string | undefined;
   readonly traced: boolean;
   /** Characters of JSON text that arguments and answer hold. */
   readonly weight: number;
@@ -58,6 +60,8 @@ export interface InvocationRecord {
   readonly isOnHold?: RunRecord['isOnHold'];
   /** The restarts before the last checkpoint: all attempts except the first of each segment. */
   readonly restarts?: number | undefined;
+  /** What the segments before the last checkpoint have called through `cloud.invoke`. */
+  readonly invoked?: InvocationAnswer['invoked'];
   readonly times?: AcceptedInvocation['times'];
   readonly wasAwaited?: RunRecord['wasAwaited'];
 }
@@ -266,7 +270,7 @@ export function runOf(
   return {
     id: record.id,
     ordinal: record.ordinal,
-    program: record.program,
+    program: withInvoked(record.program, answer?.invoked ?? record.invoked),
     ...(record.name !== undefined && { name: record.name }),
     trigger: record.trigger,
     startedBy: record.note?.by,
@@ -278,6 +282,7 @@ export function runOf(
     status: statusOf(record),
     startedAtMs: record.startedAtMs,
     ...(record.nominalStartMs !== undefined && { nominalStartMs: record.nominalStartMs }),
+    ...(answer?.usedSeed && { seed: record.keptSeed }),
     durationUs: answer?.durationUs ?? 0,
     ...(record.times && timesOf(record.times, answer?.durationUs ?? 0)),
     attempts: answer?.attempts ?? Math.max(1, record.retry?.attempts ?? 0) + (record.restarts ?? 0),

@@ -128,7 +128,7 @@ export class KeptPrograms {
     return {
       dags,
       functions: functions.map((fn) =>
-        fn.version < 0 ? fn : { ...fn, version: -1 - this.#draw() },
+        fn.version < 0 ? fn : { ...fn, version: -1 - this.#draw(), savedVersion: fn.version },
       ),
     };
   }

@@ -170,6 +170,7 @@ export class RunRecords {
       arguments: answer.failure
         ? started.arguments
         : started.arguments && mapArguments(started.arguments, maskSealed),
+      ...(answer.usedSeed && { keptSeed: this.#keptSeedOf(started) }),
       answer: this.#deps.masking.inAnswer(answer),
       isDuplicate,
       weight: weightOf(answer) + lengthOfArguments(started.arguments) + lengthOfDraft,
@@ -185,6 +186,11 @@ export class RunRecords {
     this.#weight -= this.#records.get(id)?.weight ?? 0;
     this.#records.delete(id);
     this.#onDropped(id);
+  }
+
+  #keptSeedOf({ id, seed }: InvocationRecord): string | undefined {
+    const { masking } = this.#deps;
+    return seed === undefined || masking.dropsBodies(id) ? undefined : masking.sealCredential(seed);
   }
 
   #evict(): void {

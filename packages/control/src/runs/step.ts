@@ -19,11 +19,13 @@ import {
   atCheckpoint,
   type BroughtDefinitions,
   dueMsOf,
+  type EarlyRule,
   type GivenOutcomes,
   identityAfterTimeOut,
   type InvocationAnswer,
   isOpenTimeOut,
   isPlatformFault,
+  joinInvoked,
   type MachinePeer,
   mayBeOfCall,
   nextSegment,
@@ -33,7 +35,6 @@ import {
   type StoreEntry,
   waitsIn,
   withResume,
-  type EarlyRule,
   withResumeOfRound,
 } from '@stormglass/runtime';
 import {
@@ -604,8 +605,11 @@ function conclude(
   const isLater = (saved.waiting?.segment ?? 1) > 1 || checkpoint !== undefined;
   const outcome = outcomeOf(run, answer, { isOwn, isUntried: isLater && attempts === 0 });
   const sinceStartUs = Math.round((now.nowMs - saved.startedAtMs) * 1_000);
+  const invoked = joinInvoked(saved.waiting?.invoked, answer.invoked);
   const ending = {
     ...outcome,
+    ...(invoked && { invoked }),
+    ...(saved.waiting?.usedSeed && { usedSeed: true }),
     ...(outcome.failure && { failure: lastFailureOf(run, segment, outcome.failure, now) }),
     invocation: saved.id,
     attempts: Math.max(attempts, Number(isLater)) + (saved.waiting?.restarts ?? 0),
@@ -765,7 +769,15 @@ function passCheckpoint(
   const { parts, left } = spillResults(given, segment);
   const hasParts = saved.waiting.hasParts ?? (parts.size > 0 || undefined);
   const restarts = (saved.waiting.restarts ?? 0) + Math.max(0, answer.attempts - 1);
-  const state = { segment, hasParts, startAtMs: undefined, ...(restarts > 0 && { restarts }) };
+  const invoked = joinInvoked(saved.waiting.invoked, answer.invoked);
+  const state = {
+    segment,
+    hasParts,
+    startAtMs: undefined,
+    ...(restarts > 0 && { restarts }),
+    ...(invoked && { invoked }),
+    ...(answer.usedSeed && { usedSeed: true }),
+  };
   const times = timesAfter(saved, segmentOf(run), now.nowMs, true);
   const after = withProgress(withState({ ...saved, request, times }, state), {
     given: left,

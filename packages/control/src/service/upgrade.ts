@@ -23,7 +23,7 @@ interface WithMachines {
  * Refuses a feature until the cluster's protocol version includes the addition that it needs.
  * @param what the subject of the error message
  */
-function refusalUnlessSpoken(
+export function refusalUnlessSpoken(
   { machines }: WithMachines,
   name: Addition,
   what: string,

@@ -218,7 +218,7 @@ const inOrder = <T extends { readonly position: Position }>(
 ): T[] => items.toSorted((a, b) => (isDescending ? -1 : 1) * compareTexts(a.position, b.position));
 
 /** The JSON text of a page, in pieces. Values are spliced in as they are stored. */
-export function pageTexts({ rows, cursor }: QueryAnswer): string[] {
+export function pageTexts({ rows, cursor }: Pick<QueryAnswer, 'rows' | 'cursor'>): string[] {
   const texts = rows.flatMap(({ key, value = 'null', expiresAtMs }, at) => [
     `${at === 0 ? '' : ','}{"key":${JSON.stringify(key)},"value":`,
     value,

@@ -107,10 +107,10 @@ export class PythonCall {
   constructor(options: PythonCallOptions) {
     const { call, socket, leftMs } = options;
     this.#options = options;
-    this.#cloud = cloudOf(call.id, callOriginOf(call));
+    this.#cloud = cloudOf(call.shownId ?? call.id, callOriginOf(call));
     const frame = new OutgoingFrame();
     const { handler } = formSettingsOf(call.definition);
-    const head = ['"call"', json(call.id), json(this.#cloud.invocation), leftMs];
+    const head = ['"call"', json(call.shownId ?? call.id), json(this.#cloud.invocation), leftMs];
     const values = options.loadsOnly === true ? 'null' : argumentsText(call, frame);
     const { repeatable } = options.listener;
     const digits = drawnDigits(repeatable, 'python');

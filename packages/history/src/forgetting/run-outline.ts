@@ -32,6 +32,7 @@ export function outlineOf(run: RunRecord): RunRecord {
     arguments: args,
     lacksArguments: args.includes(NOT_KEPT),
     name: undefined,
+    seed: undefined,
     related: run.related && { ...run.related, deliveryKey: undefined },
     outputField: hasError ? 'error' : '',
     onlySink: undefined,

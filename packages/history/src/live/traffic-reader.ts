@@ -8,7 +8,7 @@ import {
   type TrafficNode,
   type TrafficOverview,
 } from '@stormglass/contract';
-import { type Catalog, idOf, notFound, referenceTo } from '@stormglass/control';
+import { type Catalog, idOf, notFound, reachOf, referenceTo } from '@stormglass/control';
 import {
   type Dag,
   fail,
@@ -175,7 +175,14 @@ export class TrafficReader {
     const program = catalog.programOf(
       kind === undefined ? { kind: 'dag', dag } : { kind, name: dag.name },
     ).text;
-    const selected = { kind, dag: idOf(dag), program, draft, newest, lastTraffic };
+    const root = kind === undefined ? dag : catalog.functions.named(dag.name);
+    const { dags = [], functions = [] } = root ? reachOf(root, catalog.lookup()) : {};
+    const invoked = [...dags, ...functions].map((one) => ({
+      id: idOf(one),
+      name: one.name,
+      version: one.version,
+    }));
+    const selected = { kind, dag: idOf(dag), program, invoked, draft, newest, lastTraffic };
     const lastRefused = Math.max(0, ...refusedIn.keys());
     const query = {
       ...selected,

@@ -2,7 +2,13 @@
  * The ways to the runs that may match a filter: through the records, through the events of a key, or through
  * the events of a mark. A search takes the way that reads the fewest blocks.
  */
-import { type FilterMark, marksOf, type RunFilter } from '@stormglass/control';
+import {
+  type FilterMark,
+  marksOf,
+  partsAmong,
+  type RunFilter,
+  type TargetFilter,
+} from '@stormglass/control';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { nameTerm, triggerTerm } from '../store/block.ts';
@@ -49,6 +55,15 @@ function* blocksWithin(
   }
 }
 
+/** The ids of the targets whose recorded runs may have called one of these definitions. */
+const callersOf = (store: BlockStore, calls: readonly TargetFilter[]): readonly string[] => [
+  ...new Set(
+    store
+      .programs()
+      .flatMap((program) => (partsAmong(program, calls).length > 0 ? program.id : [])),
+  ),
+];
+
 /** The blocks whose value ranges and terms allow a match, newest first. */
 function* recordBlocks(
   store: BlockStore,
@@ -63,6 +78,7 @@ function* recordBlocks(
     filter.consistency,
     filter.worker,
     ...filter.targets.map(({ ids }) => ids),
+    filter.calls && callersOf(store, filter.calls),
   ].filter((terms) => terms !== undefined);
   for (const ids of blocksWithin(store, filter, first, last)) {
     const allowed = choices.map(

@@ -17,7 +17,7 @@ import { copyOfText, type InvocationId } from '@stormglass/core';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { candidatesOf, type Step } from './candidates.ts';
 import { accessorsIn, isAccess, type KeyFilter, keyFiltersOf } from './key-filter.ts';
-import { matchingNode } from './node-filter.ts';
+import { callingAny, matchingNode } from './node-filter.ts';
 import { isPinned, pinnedIds, pinnedRun, pinnedTrace } from '../traces/pins.ts';
 import { recordMatcher } from './run-filter.ts';
 import { markedAmong, marksOfRuns } from '../marks/run-marks.ts';
@@ -101,6 +101,7 @@ function withEvents(
   if (marks.includes('siblings')) keep(markedAmong(store, left, 'siblings'));
   for (const key of keys)
     keep(blocksOfRuns(store, left).flatMap((block) => accessorsIn(store, block, key)));
+  if (filter.calls !== undefined) keep(callingAny(store, left, filter.calls));
   if (isAboutNodes(filter)) keep(matchingNode(store, left, filter));
   if (marks.includes('lost-update')) keep(markedAmong(store, left, 'lost-update'));
   if (marks.includes('write-skew')) keep(markedAmong(store, left, 'write-skew'));
@@ -120,7 +121,8 @@ function matchingRuns(store: BlockStore, filter: RunFilter, wanted: number): Ite
   const isWanted = ({ run }: EndedRun): boolean =>
     matches(run) && (filter.pinned === undefined || !isPinned(store, run.id));
   const byRecord = steps.map(({ block, runs }) => ({ block, runs: runs.filter(isWanted) }));
-  if (keys.length + marks.length === 0 && !isAboutNodes(filter)) return byRecord;
+  if (keys.length + marks.length === 0 && !isAboutNodes(filter) && filter.calls === undefined)
+    return byRecord;
   return inBatches(byRecord, wanted).map(({ block, runs }) => ({
     block,
     runs: runs.length === 0 ? runs : withEvents(store, runs, keys, marks, filter),

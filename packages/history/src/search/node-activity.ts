@@ -28,6 +28,8 @@ export interface NodeActivity {
 interface Start {
   readonly path: string;
   readonly function: string;
+  /** `function` is the name of a sub-DAG, or of an invoked DAG. */
+  readonly isDag: boolean;
   hasFailed: boolean;
 }
 
@@ -70,6 +72,8 @@ const KINDS: ReadonlySet<string> = new Set<EventKind>([
 const NODE = /"node":"([^"]*)"/u;
 const WORKER = /"worker":"([^"]*)"/u;
 const FUNCTION = /"function":"([^"]*)"/u;
+/** Follows the arguments, of which one may have the same name. */
+const DAG = /"dag":"[\w-]+"(?:,"items":\d+)?(?:,"given":true)?\}$/u;
 const EDGE = /"from":"([^"]*)","to":"([^"]*)"/u;
 const DURATION = /"durationUs":([\d.]+)/u;
 const TAKEN_EDGES = /"edges":\[([\d,]+)\]/u;
@@ -83,6 +87,8 @@ const MISS = '"outcome":"miss"';
 const OWN_WRITE = '"rule":"session/own-write"';
 const VALIDATED = '"validated":true';
 
+const isItemOf = (path: string, outer: string): boolean => path.charAt(outer.length) === '[';
+
 function nodeOf({ nodes }: RunActivity, id: string): NodeActivity {
   const node = nodes.get(id) ?? {
     calls: 0,
@@ -95,9 +101,12 @@ function nodeOf({ nodes }: RunActivity, id: string): NodeActivity {
   return node;
 }
 
-function addStart(node: NodeActivity, path: string): void {
+/** A function that uses `cloud.invoke` has nested calls too, and still counts as a call. */
+function addStart({ starts }: RunActivity, node: NodeActivity, path: string): void {
   const [outer = ''] = outerPathsOf(path);
-  if (node.starts.get(outer) === true) node.starts.set(outer, false);
+  const isPart = (): boolean =>
+    starts.findLast((start) => start.path === outer)?.isDag === true || isItemOf(path, outer);
+  if (node.starts.get(outer) === true && isPart()) node.starts.set(outer, false);
   else node.calls += 1;
   node.starts.set(path, true);
 }
@@ -137,8 +146,13 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   if (path === undefined) return;
   const node = nodeOf(activity, topNodeOf(path));
   if (kind === 'function.started') {
-    addStart(node, path);
-    activity.starts.push({ path, function: FUNCTION.exec(text)?.[1] ?? '', hasFailed: false });
+    addStart(activity, node, path);
+    activity.starts.push({
+      path,
+      function: FUNCTION.exec(text)?.[1] ?? '',
+      isDag: DAG.test(text),
+      hasFailed: false,
+    });
   }
   if (kind === 'invocation.finished' || (kind === 'function.finished' && text.includes(FAILED))) {
     const start = activity.starts.findLast((candidate) => candidate.path === path);
@@ -192,6 +206,12 @@ export function activitiesOf(
 /** The starts that called a function, which that of a list, a loop or a sub-DAG does not. */
 export const callsOf = ({ nodes, starts }: RunActivity): readonly Start[] =>
   starts.filter(({ path }) => nodes.get(topNodeOf(path))?.starts.get(path) !== false);
+
+/** The starts that ran a DAG inside the run, without those of a list or a loop over that DAG. */
+export function dagCallsOf({ starts }: RunActivity): readonly Start[] {
+  const lists = new Set(starts.map(({ path }) => /^(.*)\[\d+\]$/u.exec(path)?.[1]));
+  return starts.filter(({ path, isDag }) => isDag && !lists.has(path));
+}
 
 export const workerOf = ({ event }: RecordedRead): string => WORKER.exec(event.text)?.[1] ?? '';
 

@@ -1,11 +1,31 @@
 /**
  * The filters `node`, `nodeHad` and `nodeMinMs`, which only the events of a run can answer.
  */
-import type { RunFilter } from '@stormglass/control';
-import type { InvocationId } from '@stormglass/core';
-import type { BlockStore } from '../store/block-store.ts';
+import { partsAmong, type RunFilter, type TargetFilter } from '@stormglass/control';
+import { type InvocationId, must } from '@stormglass/core';
+import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { activitiesOf, judgeReads, type NodeActivity } from './node-activity.ts';
 import type { LocatedRun } from '../store/stored-events.ts';
+
+/** Leaves out the runs whose whole trace shows that they have skipped all of these definitions. */
+export function callingAny(
+  store: BlockStore,
+  runs: readonly EndedRun[],
+  calls: readonly TargetFilter[],
+): readonly InvocationId[] {
+  const inner = runs.filter(
+    ({ run }) =>
+      run.isTraced && partsAmong(run.program, calls).every(({ id }) => id !== run.program.id),
+  );
+  const skipping = activitiesOf(store, inner).flatMap(
+    ({ run, starts, hasEnd, isTruncated }, at) => {
+      const parts = partsAmong(must(inner[at], 'each run has its activity').run.program, calls);
+      const hasCalled = starts.some((start) => parts.some(({ name }) => name === start.function));
+      return hasCalled || isTruncated || !hasEnd ? [] : run.id;
+    },
+  );
+  return [...new Set(runs.map(({ run }) => run.id)).difference(new Set(skipping))];
+}
 
 /** The runs in which the node, or without `node` any one, ran as the filter says. */
 export function matchingNode(

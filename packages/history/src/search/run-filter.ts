@@ -6,6 +6,8 @@ import {
   isOfOrigin,
   isOfPeriod,
   isOneOf,
+  isTrial,
+  partsAmong,
   type RunFilter,
   type RunRecord,
 } from '@stormglass/control';
@@ -14,6 +16,7 @@ import { TextSearch } from './text-search.ts';
 /** Whether records can rule out runs, other than by the time of their start. */
 export const hasRecordCondition = (filter: RunFilter): boolean =>
   filter.targets.length > 0 ||
+  filter.calls !== undefined ||
   filter.restarted === true ||
   filter.retried === true ||
   filter.dismissed === true ||
@@ -60,6 +63,8 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
   return (run) =>
     isOfPeriod(run, filter) &&
     isOfOrigin(run, filter) &&
+    (filter.calls === undefined || partsAmong(run.program, filter.calls).length > 0) &&
+    (filter.trials === undefined || filter.trials === isTrial(run)) &&
     (filter.name === undefined || run.name === filter.name) &&
     isOfDuration(run, filter) &&
     isOneOf(filter.cancelledRuns?.has(run.id) === true ? 'cancelled' : run.status, filter.status) &&

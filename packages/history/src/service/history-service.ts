@@ -27,6 +27,8 @@ import type { TrafficGraph } from '../traffic/traffic-figures.ts';
 import type { OverviewQuery } from '../traffic/traffic-overview.ts';
 import { RecentAnswers } from './recent-answers.ts';
 import type { TrafficQuery } from '../traffic/traffic-window.ts';
+import type { ReadVersion } from '../keys/key-merges.ts';
+import type { ReachSearch } from '../search/reach/reached-runs.ts';
 
 export interface HistorySettings {
   readonly path: string;
@@ -72,6 +74,7 @@ export function makeHistoryService(settings: HistorySettings) {
       const copy = run.firstBlock < store.oldest ? loaded.pinnedTrace(store, run.id) : undefined;
       return then(copy ?? loaded.readTrace(store, run, withKeys), loaded);
     });
+  const reaches = new Map<number, Generator<undefined, unknown>>();
   const recent = {
     pages: new RecentAnswers<RunPage>(store),
     marks: new RecentAnswers<ReturnType<Readers['marksOfRuns']>>(store),
@@ -167,6 +170,17 @@ export function makeHistoryService(settings: HistorySettings) {
       search(({ findCachedStates }) => findCachedStates(store, query, nowMs)),
     newestWrites: (keys: readonly KeyPlaces[]) =>
       search(({ newestWritesOf }) => newestWritesOf(store, keys)),
+    /** @param id names the search for `cancelReach` */
+    reach: async (id: number, query: ReachSearch) => {
+      const steps = (await readers()).reachOf(store, query);
+      reaches.set(id, steps);
+      return searchInSteps(steps).finally(() => reaches.delete(id));
+    },
+    cancelReach: (id: number) => void reaches.get(id)?.return(undefined),
+    writers: (versions: readonly ReadVersion[]) =>
+      search(({ writersOf }) => writersOf(store, versions)),
+    mergesAround: (key: Key, timeMs: number) =>
+      search(({ mergesAround }) => mergesAround(store, key, timeMs)),
     survey: async (query: SurveyQuery) => searchInSteps((await readers()).survey(store, query)),
     erase: async (erasure: Erasure) => searchInSteps((await readers()).erase(store, erasure)),
     expire: async (

@@ -312,7 +312,11 @@ export class RunHistory implements HistoryPort {
     | Pick<
         BirpcReturn<HistoryService>,
         | 'cachedStates'
+        | 'cancelReach'
         | 'count'
+        | 'mergesAround'
+        | 'reach'
+        | 'writers'
         | 'failures'
         | 'find'
         | 'keyVersions'

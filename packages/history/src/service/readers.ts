@@ -16,3 +16,5 @@ export { overviewFigures } from '../traffic/traffic-overview.ts';
 export { erase, expire } from '../forgetting/erase.ts';
 export { survey } from '../forgetting/survey.ts';
 export { summariesOfRuns } from '../traces/run-summaries.ts';
+export { reachOf } from '../search/reach/reach.ts';
+export { mergesAround, writersOf } from '../keys/key-merges.ts';

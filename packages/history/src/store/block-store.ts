@@ -8,6 +8,7 @@ import {
   type DefinitionKind,
   parseProgram,
   parseRuns,
+  partsOf,
   periodOfInvocation,
   type Program,
   RECORD_SEPARATOR,
@@ -37,6 +38,9 @@ const FREED_BYTES_MAX = 1024 * 1024;
 
 /** Among the terms of a block that {@link Block.hasNames}. No term has this hash. */
 const HAS_NAMES = -1;
+
+/** The term of blocks out of which a run was forgotten. */
+export const FORGOTTEN_TERM = 'forgotten';
 
 export const segmentOf = (block: number): number => Math.floor(block / BLOCKS_PER_SEGMENT);
 
@@ -237,6 +241,9 @@ export class BlockStore {
       database
         .statement('DELETE FROM terms WHERE segment = ? AND block = ?')
         .run(segmentOf(block), block);
+    database
+      .statement('INSERT OR IGNORE INTO terms VALUES (?, ?, ?)')
+      .run(segmentOf(block), crc32(FORGOTTEN_TERM), block);
     // A mirror watches this table.
     database.statement('UPDATE blocks SET closed_ms = closed_ms WHERE id = ?').run(block);
     database.statement('DELETE FROM programs WHERE runs = 0').run();
@@ -289,6 +296,24 @@ export class BlockStore {
         select.all(JSON.stringify(hashes), segment).map(({ block }) => Number(block)),
       ),
     );
+  }
+
+  /** The first block from `first` on that has one of the terms, found with one query. */
+  nextWith(terms: readonly string[], first: number): number | undefined {
+    const block = this.database.number(
+      `WITH RECURSIVE search (segment, block) AS (
+         SELECT CAST(?1 AS INTEGER) / ${BLOCKS_PER_SEGMENT} - 1, NULL
+         UNION ALL
+         SELECT search.segment + 1, (
+           SELECT min(terms.block) FROM json_each(?2) CROSS JOIN terms
+           WHERE terms.segment = search.segment + 1 AND hash = value AND terms.block >= ?1
+         ) FROM search WHERE block IS NULL AND segment < ?3
+       ) SELECT max(block) FROM search`,
+      first,
+      JSON.stringify(terms.map((term) => crc32(term))),
+      segmentOf(this.newest),
+    );
+    return block === 0 ? undefined : block;
   }
 
   /** Like {@link withAnyTerm}, in all blocks. */
@@ -462,10 +487,7 @@ export class BlockStore {
     const counts = new Map<number, number>();
     for (const { text, runs } of rows) {
       const program = parseProgram(String(text));
-      if (kind === 'dag' && program.kind !== 'dag') continue;
-      const version = (kind === 'dag' ? [program, ...program.subDags] : program.functions).find(
-        (one) => one.id === id,
-      )?.version;
+      const version = partsOf(program, kind).find((one) => one.id === id)?.version;
       if (version !== undefined) counts.set(version, (counts.get(version) ?? 0) + Number(runs));
     }
     return counts;

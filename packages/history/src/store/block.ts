@@ -23,7 +23,7 @@ import {
   runPieces,
   type RunRecord,
 } from '@stormglass/control';
-import { addTermsOfNames, isLateKind, NAMES_INDEXED_TERM } from './run-names.ts';
+import { addTermsOfNames, termsOfEvent, NAMES_INDEXED_TERM } from './run-names.ts';
 import { type EventsHead, storedParts } from './stored-parts.ts';
 import { TextChunks, type Chunks } from './text-chunks.ts';
 
@@ -265,7 +265,7 @@ export class OpenBlock {
       if (!this.#started.has(invocation)) this.#terms.add(invocation);
     }
     if (kind === 'cluster.changed') this.#terms.add(WORKER_END_TERM);
-    else if (isLateKind(kind)) this.#terms.add(kind);
+    else termsOfEvent(entry)?.forEach((term) => this.#terms.add(term));
     const text = line === undefined ? entry.rawText() : line.head + this.#numbers.write(line.hits);
     const stored = eventLineOf(seq - entry.count + 1, entry, text);
     this.#events.add(stored);

@@ -23,7 +23,7 @@ import {
 import { must } from '@stormglass/core';
 import { eventLineOf, keyTermsOfLines, RunIndex } from './block.ts';
 import { compress, decompress } from './database.ts';
-import { isLateKind, NAMES_INDEXED_TERM } from './run-names.ts';
+import { termsOfEvent, NAMES_INDEXED_TERM } from './run-names.ts';
 import { type EventsHead, partsOf, type RunsHead } from './stored-parts.ts';
 
 /** The `firstBlock` of a closed record. Blocks count from 1. */
@@ -41,7 +41,7 @@ function termsOf(entries: readonly LogEntry[]): Uint8Array {
   const withoutPeriod = [...ids].flatMap((id) =>
     id === undefined || periodOfInvocation(id) !== undefined ? [] : id,
   );
-  const kinds = new Set(entries.map(({ kind }) => kind).filter(isLateKind));
+  const kinds = new Set(entries.flatMap((entry) => termsOfEvent(entry) ?? []));
   const terms = [NAMES_INDEXED_TERM, ...kinds, ...withoutPeriod, ...keyTermsOfLines([lines])];
   const hashes = Buffer.alloc(terms.length * HASH_BYTES);
   for (const [at, term] of terms.entries()) hashes.writeUInt32LE(crc32(term), at * HASH_BYTES);

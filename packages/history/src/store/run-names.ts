@@ -1,6 +1,7 @@
 /**
  * The other runs and the key that a run's record names, and the search terms for them.
  */
+import type { LogEntry } from '@stormglass/contract';
 import type { RunRecord } from '@stormglass/control';
 import type { InvocationId, Key } from '@stormglass/core';
 
@@ -41,6 +42,18 @@ export const changedKeyTerm = (key: Key): string => `triggered ${key}`;
 export const LATE_KINDS = ['keys.queried', 'invocation.resumed'] as const;
 
 export const isLateKind = (kind: string): boolean => LATE_KINDS.some((late) => late === kind);
+
+/** The term of blocks in which a trace is truncated. */
+export const TRUNCATED_TERM = 'events.omitted';
+
+/** The term that an event adds to its block, apart from those of its run and its keys. */
+export function termsOfEvent(entry: LogEntry): readonly string[] | undefined {
+  if (entry.kind === TRUNCATED_TERM) return [TRUNCATED_TERM];
+  if (!isLateKind(entry.kind)) return undefined;
+  const event = entry.kind === 'invocation.resumed' ? entry.event() : undefined;
+  const caller = event?.kind === 'invocation.resumed' ? event.caller : undefined;
+  return caller === undefined ? [entry.kind] : [entry.kind, parentTerm(caller)];
+}
 
 /** The first term of each part that a machine has closed with the terms of this file. */
 export const NAMES_INDEXED_TERM = 'names indexed';

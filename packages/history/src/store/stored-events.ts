@@ -130,6 +130,18 @@ export function eventsWith(store: BlockStore, block: number, part: string): read
   ].toSorted((a, b) => a.seq - b.seq);
 }
 
+/** Like {@link eventsWith}, without those in run lines, which are the dearest to parse. */
+export function singleEventsWith(
+  store: BlockStore,
+  block: number,
+  part: string,
+): readonly StoredEvent[] {
+  const clocks = store.clocksOf(block);
+  return linesWith(store.eventsOf(block), part)
+    .flatMap((line) => (isRunLine(line) ? [] : parseLine(line, block, clocks, part)))
+    .toArray();
+}
+
 /** The events of these runs that have one of these kinds, in the order of the log. */
 export function eventsOfRunsIn(
   store: BlockStore,

@@ -10,6 +10,7 @@ import { FAILED_RUNS_MAX, type TrafficSecond } from './traffic-second.ts';
 import { edgeName, largest, type ReadCounts, TrafficTally } from './traffic-tally.ts';
 import type { UpdateFigures } from './traffic-updates.ts';
 import { atLastTraffic, RATE_SECONDS, type TrafficQuery, TrafficWindow } from './traffic-window.ts';
+import { isNewestProgram } from './traffic-selection.ts';
 
 const KEYS_LISTED_MAX = 10;
 /** A run stays in the sample for this long, so that a viewer learns of a later verdict on its update. */
@@ -132,11 +133,16 @@ function updateFigures(figures: UpdateFigures | undefined) {
 }
 
 /** The figures that the records of all runs give. */
-function recordFigures(seconds: readonly TrafficSecond[], { program, draft }: TrafficQuery) {
+function recordFigures(seconds: readonly TrafficSecond[], query: TrafficQuery) {
+  const { draft } = query;
   const durations = new DurationHistogram();
   for (const second of seconds) durations.addAll(second.durations);
   const runs = sumOf(seconds, (second) => second.runs);
-  const outdated = runs - sumOf(seconds, ({ programs }) => programs.get(program) ?? 0);
+  const outdated = sumOf(seconds, ({ programs }) =>
+    programs
+      .entries()
+      .reduce((sum, [text, count]) => (isNewestProgram(text, query) ? sum : sum + count), 0),
+  );
   const sinceMs = seconds.reduce((min, second) => Math.min(min, second.sinceMs), Infinity);
   return {
     runs,

@@ -2,7 +2,13 @@
  * Adds the intervals of a window up to one row for each DAG, function and trigger of a space.
  */
 import type { TrafficOverview, TrafficRow } from '@stormglass/contract';
-import { isTrial, type RunRecord, type VersionReference } from '@stormglass/control';
+import {
+  type DefinitionKind,
+  isTrial,
+  type Program,
+  type RunRecord,
+  type VersionReference,
+} from '@stormglass/control';
 import { LRUCache } from 'lru-cache';
 import type { BlockStore } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
@@ -17,7 +23,7 @@ import {
 } from './traffic-figures.ts';
 import { TrafficInterval, type TrafficSum } from './traffic-interval.ts';
 import { FAILED_RUNS_MAX } from './traffic-second.ts';
-import { increase, largest, TrafficTally } from './traffic-tally.ts';
+import { dagCallName, increase, largest, TrafficTally } from './traffic-tally.ts';
 import { REMEMBERED_MS } from './traffic-window.ts';
 import { repeatersSince } from '../marks/repeated-request-marks.ts';
 import { SkewFinder } from '../marks/write-skew-marks.ts';
@@ -192,7 +198,7 @@ function* countWriteSkews(
   return isComplete;
 }
 
-/** A function's calls and errors in DAGs, by the index of the interval. */
+/** A function's or DAG's calls and errors inside other runs, by the index of the interval. */
 interface Calls {
   readonly calls: Map<string, number>;
   readonly errors: Map<string, number>;
@@ -208,13 +214,20 @@ const noCalls = (): Calls => ({
   isEstimated: false,
 });
 
-/** By the function's id. */
-function callsIn(dags: Rows): ReadonlyMap<string, Calls> {
+/** The parts of a program whose calls its tally counts, with the names that the tally has for them. */
+function calleesOf(program: Program, kind: DefinitionKind) {
+  if (kind === 'dag')
+    return program.subDags.map(({ id, name }) => ({ id, name: dagCallName(name) }));
+  return program.functions.filter(({ id }) => program.kind === 'dag' || id !== program.id);
+}
+
+/** The calls inside the runs of other DAGs and functions, by the callee's id. */
+function callsIn(rows: RowsByKind, kind: DefinitionKind): ReadonlyMap<string, Calls> {
   const byFunction = new Map<string, Calls>();
-  for (const { parts } of dags.values()) {
+  for (const { parts } of [...rows.dag.values(), ...rows.function.values()]) {
     const weight = weightOf(parts);
     for (const { at, sum } of parts) {
-      for (const { id, name } of sum.program.functions) {
+      for (const { id, name } of calleesOf(sum.program, kind)) {
         const found = byFunction.get(id) ?? noCalls();
         byFunction.set(id, found);
         found.isEstimated ||= sum.judged < sum.runs;
@@ -276,16 +289,19 @@ export function* overviewFigures(
   const areAllCompared = yield* countWriteSkews(store, first * 1_000, rows);
   for (const { run } of repeatersSince(store, first * 1_000))
     for (const row of rowsOf(rows, run)) row.repeatedRequests += 1;
-  const inDags = callsIn(rows.dag);
+  const [ofFunctions, ofDags] = [callsIn(rows, 'function'), callsIn(rows, 'dag')];
   const figuresOf = (name: string, row = new Row()) => row.figures(name, intervals);
   const forgottenMs = store.database.number('SELECT until_ms FROM dropped');
   return {
     seconds,
     intervalSeconds,
     from: new Date(first * 1_000).toISOString(),
-    dags: query.dags.map(({ id, name }) => figuresOf(name, rows.dag.get(id))),
+    dags: query.dags.map(({ id, name }) => {
+      const [row, inside] = [figuresOf(name, rows.dag.get(id)), ofDags.get(id)];
+      return inside === undefined ? row : withCalls(row, intervals, { ...inside, erringRuns: [] });
+    }),
     functions: query.functions.map(({ id, name }) =>
-      withCalls(figuresOf(name, rows.function.get(id)), intervals, inDags.get(id)),
+      withCalls(figuresOf(name, rows.function.get(id)), intervals, ofFunctions.get(id)),
     ),
     triggers: query.triggers.map((name) => figuresOf(name, rows.trigger.get(name))),
     ...(!areAllCompared && { writeSkewsIncomplete: true }),

@@ -6,6 +6,7 @@ import type { BlockStore } from '../store/block-store.ts';
 import { DurationHistogram } from './duration-histogram.ts';
 import {
   callsOf,
+  dagCallsOf,
   judgeReads,
   type ReadKind,
   type RunActivity,
@@ -16,6 +17,9 @@ import { keyTextOf, SIBLINGS_FIELD } from '../store/stored-events.ts';
 
 /** The keys that the tally of one second keeps. A key that is never among them is not a hot one. */
 const KEYS_MAX = 200;
+
+/** The name under which a tally counts the calls of a DAG, beside those of functions. */
+export const dagCallName = (name: string): string => `dags/${name}`;
 
 export type ReadCounts = Record<ReadKind, number>;
 
@@ -117,6 +121,10 @@ export class TrafficTally {
     for (const call of activities.flatMap(callsOf)) {
       increase(tally.calls, call.function, 1);
       if (call.hasFailed) increase(tally.errors, call.function, 1);
+    }
+    for (const call of activities.flatMap(dagCallsOf)) {
+      increase(tally.calls, dagCallName(call.function), 1);
+      if (call.hasFailed) increase(tally.errors, dagCallName(call.function), 1);
     }
     for (const keyText of activities.flatMap(putsOfReadKeys)) increase(tally.puts, keyText, 1);
     for (const keyText of activities.flatMap(({ merges }) => merges))

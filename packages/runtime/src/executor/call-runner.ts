@@ -142,6 +142,7 @@ interface Run {
 interface CallInput {
   readonly values: readonly (EncodedValue | undefined)[];
   readonly decoded?: DecodedValues | undefined;
+  readonly recorded?: Call['recorded'];
 }
 
 /** The failures of a request that was not sent and has no substitute response. */
@@ -339,11 +340,17 @@ export class CallRunner {
     run.onEnd({ outcome: isAborted ? STOPPED : outcome, session });
   }
 
-  #call(run: Run, session: Session, { values, decoded }: CallInput): void {
+  #call(run: Run, session: Session, { values, decoded, recorded }: CallInput): void {
     const { local, spec } = run;
     if (local.isCancelled) return;
     if (run.isOver) {
       this.#endUncalled(run, STOPPED, session);
+      return;
+    }
+    if (local.start.isReplay && recorded === undefined) {
+      this.#cloud.replayed.begin(local, spec.id, session, { ...spec, values }, (begun) =>
+        this.#call(run, session, { values, recorded: begun }),
+      );
       return;
     }
     const { executor, worker, ports, host, effects, messenger } = this.#options;
@@ -385,6 +392,7 @@ export class CallRunner {
       unanswered: 0,
       onSettled: undefined,
     };
+    if (recorded !== undefined) call.recorded = recorded;
     run.call = call;
     timer.beginFunction();
     local.calls.add(call);
@@ -401,6 +409,7 @@ export class CallRunner {
     host.start(
       {
         id: call.id,
+        shownId: recorded?.address,
         firstRun: local.start.firstRun,
         nominalStartMs: local.start.nominalStartMs,
         isOfEndpoint: local.start.isOfEndpoint,
@@ -419,7 +428,7 @@ export class CallRunner {
         next: spec.next && ((value) => this.#handOver(run, call, value, deadlineUs)),
       },
       {
-        repeatable: new RepeatableCall(call),
+        repeatable: new RepeatableCall(call, this.#options.ports.transport),
         request: (request, reply, line) => {
           if (onWait !== undefined && WAITING_REQUESTS.has(request.type) && !isHangUp(request))
             onWait();
@@ -435,6 +444,8 @@ export class CallRunner {
           // A message that the function did not await is still sent, unless the attempt restarts and will
           // send it then.
           if (outcome.status === 'cut-off' || isLost(outcome)) this.#onFinished(run, call, outcome);
+          else if (recorded !== undefined)
+            this.#cloud.replayed.end(call, outcome, () => this.#onFinished(run, call, outcome));
           else effects.afterHeld(call, () => this.#onFinished(run, call, outcome));
         },
       },

@@ -33,6 +33,7 @@ export type RunOptions = Omit<
   | 'tryNumber'
   | 'shield'
   | 'clocks'
+  | 'replay'
 >;
 
 /** Picks the run options out of a larger request. A new option does not compile until it is added here. */

@@ -13,6 +13,7 @@ import { PARTS_UNAVAILABLE } from '../protocol/values/item-results.ts';
 import { fetchFailed } from '../protocol/values/outbound.ts';
 import { RetainedCall } from './retained-call.ts';
 import { type Requester, RunRequests } from './run-requests.ts';
+import type { ReplayListener } from '../protocol/values/replay.ts';
 
 const UNCONNECTED = fetchFailed('Requests cannot be sent from here.', 'not-sent');
 
@@ -20,6 +21,7 @@ export class OutboundRequests {
   readonly #ports: Ports;
   readonly #runs = new Map<InvocationId, RunRequests>();
   readonly #keepers = new Map<SpaceId, ResponseKeeper>();
+  readonly #replays = new Map<InvocationId, ReplayListener>();
   readonly #listeners = new Map<InvocationId, ChunkListener>();
   readonly #retained = new Map<InvocationId, RetainedCall>();
   #service: FetchService | undefined;
@@ -61,6 +63,12 @@ export class OutboundRequests {
     return () => void this.#listeners.delete(invocation);
   }
 
+  /** Lets `listener` answer the steps of a replay until the returned function is called. */
+  replayWith(invocation: InvocationId, listener: ReplayListener): () => void {
+    this.#replays.set(invocation, listener);
+    return () => void this.#replays.delete(invocation);
+  }
+
   /**
    * Retains a synchronous call's request records. Call before the call begins. The returned function stops
    * retaining and returns the records.
@@ -83,7 +91,11 @@ export class OutboundRequests {
     const answer = (message: RoleMessage): void => {
       if (!this.#isClosed) this.#ports.transport.send(asked.from, message);
     };
-    if (ask.type === 'abort') void this.#runs.get(asked.invocation)?.abort(asked);
+    if (ask.type === 'replay') {
+      void this.#replays
+        .get(asked.invocation)?.({ ...ask, attempt: asked.attempt, path: asked.node })
+        .then((given) => answer({ type: 'executor.replayed', request, answer: given }));
+    } else if (ask.type === 'abort') void this.#runs.get(asked.invocation)?.abort(asked);
     else if (ask.type === 'chunk' || ask.type === 'hang-up') {
       const listener = this.#listeners.get(asked.invocation);
       const retained = this.#retained.get(asked.invocation);
@@ -93,7 +105,7 @@ export class OutboundRequests {
         answer({ type: 'executor.streamed', request, isOpen: isOpen === true }),
       );
     } else if (ask.type === 'link') {
-      void this.#link(space, asked.invocation, ask.path).then((outcome) =>
+      void this.link(space, asked.invocation, ask.path).then((outcome) =>
         answer({ type: 'executor.linked', request, outcome }),
       );
     } else if (ask.type === 'parts') {
@@ -172,7 +184,8 @@ export class OutboundRequests {
     this.#runs.clear();
   }
 
-  async #link(
+  /** The answer to `cloud.resumeUrl` in this run. */
+  async link(
     space: SpaceId,
     invocation: InvocationId,
     path: string,

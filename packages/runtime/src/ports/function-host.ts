@@ -195,6 +195,8 @@ export interface CpuBudget {
 export interface FunctionCall {
   /** The call's address, as `cloud.id` returns it; unique in the host. */
   readonly id: string;
+  /** In a replay: the address of the recorded call, which the function sees in place of `id`. */
+  readonly shownId?: string | undefined;
   /** For `cloud.invocation.key`: the first run of the family, if the call's run is a retry. */
   readonly firstRun?: string | undefined;
   /**

@@ -18,6 +18,10 @@ const ADDITIONS = {
     protocol: 30,
     reason: 'An older controller would give a function the encrypted form of a credential.',
   },
+  replay: {
+    protocol: 30,
+    reason: "An older worker would run a replay as a dry run, on today's keys.",
+  },
 } as const satisfies Record<string, { readonly protocol: number; readonly reason: string }>;
 
 export type Addition = keyof typeof ADDITIONS;

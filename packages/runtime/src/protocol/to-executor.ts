@@ -25,6 +25,7 @@ import { subDag } from './values/sub-dag.ts';
 import { sentList } from './values/family-keys.ts';
 import { notSent } from './values/hold.ts';
 import { callClocks } from './values/clock-readings.ts';
+import { replayAnswer } from './values/replay.ts';
 
 /**
  * An argument: either a literal as JSON text, or the key to read it from. `change` is the JSON text of an
@@ -116,6 +117,7 @@ const executorStart = z.object({
   store: z.string().optional(),
   /** As in `scheduler.invoke`. */
   isDryRun: z.boolean().optional(),
+  isReplay: z.literal(true).optional(),
   /** The run has a `hold`, so it sends no unsafe request (`all`) or at most one (`all-but-one`). */
   holds: z.enum(['all', 'all-but-one']).optional(),
   keepsResults: z.boolean().optional(),
@@ -473,6 +475,13 @@ const executorSentList = z.object({
  */
 const executorNoted = z.object({ type: z.literal('executor.noted'), request: z.number() });
 
+/** Answers a step of a replay. May arrive more than once. */
+const executorReplayed = z.object({
+  type: z.literal('executor.replayed'),
+  request: z.number(),
+  answer: replayAnswer,
+});
+
 /** Requests the progress of an attempt. Answered with `scheduler.progress`. */
 const executorProbe = z.object({
   type: z.literal('executor.probe'),
@@ -529,6 +538,7 @@ export const toExecutor = [
   executorPartsLoaded,
   executorSentList,
   executorNoted,
+  executorReplayed,
   executorProbe,
   executorEvict,
   executorWarm,

@@ -11,6 +11,7 @@ import { registryChange } from './values/registry-change.ts';
 import { invocationAnswer } from './values/request-identity.ts';
 import { judgeTerms, segmentEnd } from './values/keyed-requests.ts';
 import { hold } from './values/hold.ts';
+import { replayAsk } from './values/replay.ts';
 
 const registered = z.object({
   type: z.literal('registered'),
@@ -131,7 +132,7 @@ const outbound = z.object({
   attempt: z.number(),
   node: z.string(),
   trace: z.boolean(),
-  ask: outboundAsk,
+  ask: z.discriminatedUnion('type', [...outboundAsk.options, replayAsk]),
   /**
    * For an unsafe request that needs an intent: the nodes of the DAG whose calls may have led up to the
    * request.

@@ -23,6 +23,7 @@ import { findings } from './values/keyed-requests.ts';
 import { hold } from './values/hold.ts';
 import { segmentRequests } from './values/request-log.ts';
 import { callClocks } from './values/clock-readings.ts';
+import { replayAsk } from './values/replay.ts';
 
 const ofAttempt = { invocation: z.string(), attempt: z.number(), node: z.string() };
 
@@ -76,6 +77,9 @@ const schedulerFailed = z.object({
   validated: dependencies.optional(),
   putSideBySide: z.string().optional(),
 });
+
+/** A call of a traced run has drawn from the run's seed, so the history keeps the seed. */
+const schedulerDrawn = z.object({ type: z.literal('scheduler.drawn'), invocation: z.string() });
 
 /** The attempt cannot be completed consistently: run the DAG again. */
 const schedulerRestart = z.object({
@@ -152,7 +156,7 @@ const schedulerOutbound = z.object({
   request: z.number(),
   from: z.string(),
   ...ofAttempt,
-  ask: outboundAsk,
+  ask: z.discriminatedUnion('type', [...outboundAsk.options, replayAsk]),
   /** Attempts whose uncommitted writes the call has read. */
   commitsAfter: z.array(z.string()).optional(),
   basis,
@@ -440,6 +444,8 @@ const invokeOptions = {
   isDryRun: z.boolean().optional(),
   /** Only with `isDryRun`: the run sends no unsafe request, and no message to another run. */
   hold: hold.optional(),
+  /** Only with `hold`: the run is a replay, whose calls get everything from the gateway's recording. */
+  replay: z.object({ isSequential: z.literal(true).optional() }).optional(),
   /** Events include much more of the arguments and results of the DAG's own nodes. */
   keepsResults: z.boolean().optional(),
   /**
@@ -610,6 +616,7 @@ export const toScheduler = [
   schedulerOutboundEnded,
   schedulerOutboundRefused,
   schedulerOutboundTaken,
+  schedulerDrawn,
   schedulerBlocked,
   schedulerFindRun,
   schedulerWarm,

@@ -28,6 +28,7 @@ const saved = {
   savedAtMs: z.number().optional(),
   actor: z.string().optional(),
   nonce: z.string().optional(),
+  savedVersion: z.number().optional(),
 };
 
 const onFailure = z.object({

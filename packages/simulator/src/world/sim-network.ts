@@ -438,6 +438,7 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'executor.parts-loaded',
   'executor.sent-list',
   'executor.noted',
+  'executor.replayed',
   'executor.saving',
   'executor.kept-back',
   'scheduler.timed-out',

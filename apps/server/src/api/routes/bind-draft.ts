@@ -81,39 +81,66 @@ function detailsOf({ dags: [dag], functions }: BroughtDefinitions): DraftDetails
   };
 }
 
+type SentDag = NonNullable<SentDraft['dag']> & { readonly name: string };
+
 /** @returns the answer to send if the draft is refused */
-export async function bindDraft(
+export async function bindBundledDraft(
   context: ServerContext,
-  { caller, param, rawBody }: EndpointInput,
-  sent: SentDraft,
-): Promise<BoundDraft | HttpAnswer> {
+  caller: EndpointInput['caller'],
+  {
+    functions: sent = [],
+    dags: bodies = [],
+  }: {
+    readonly functions?: SentDraft['functions'];
+    readonly dags?: readonly SentDag[] | undefined;
+  },
+): Promise<BroughtDefinitions | HttpAnswer> {
   const { catalog, bundles } = context;
-  const name = param('name');
-  if (sent.dag !== undefined && !NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
-  if (sent.dag?.nodes.length === 0) return refuseFailure(emptyDag);
+  for (const { name, nodes } of bodies) {
+    if (!NAME_PATTERN.test(name)) return refuseFailure(invalidName(name));
+    if (nodes.length === 0) return refuseFailure(emptyDag);
+  }
   const mayInstall = mayInstallPackages(caller);
-  const built = await bundles.draftFunctions(sent.functions ?? [], { mayInstall });
+  const built = await bundles.draftFunctions(sent, { mayInstall });
   if (!built.ok) return refuseFailure(built.failure);
   const noRoom = await catalog.refusalOfArtifacts(built.value);
   if (noRoom !== undefined) return refuseFailure(noRoom);
   const functions = built.value.map((one) => broughtFunction(catalog, one));
-  const { nodes = [], onFailure } = sent.dag ?? {};
-  const callees = [...nodes, ...(onFailure ? [handlerNodeOf(onFailure)] : [])].flatMap((node) => {
+  const called = bodies.flatMap(({ nodes, onFailure }) => [
+    ...nodes,
+    ...(onFailure ? [handlerNodeOf(onFailure)] : []),
+  ]);
+  const callees = called.flatMap((node) => {
     const [kind, callee] = [calleeKindOf(node), calleeOf(node)];
-    const isDrafted = kind === 'function' && functions.some((fn) => fn.name === callee);
+    const isDrafted = (kind === 'function' ? functions : bodies).some(
+      ({ name }) => name === callee,
+    );
     return node.wait !== undefined || isDrafted ? [] : { kind, name: callee };
   });
   const unasked = await catalog.learnFormerNames(callees);
   if (unasked !== undefined) return refuseFailure(unasked);
-  const dag = sent.dag && broughtDag(context, name, sent.dag, functions);
-  const definitions = { functions, dags: dag === undefined ? [] : [dag] };
+  const dags = bodies.map(({ name, ...body }) => broughtDag(context, name, body, functions));
+  const definitions = { functions, dags };
   const find = catalog.lookup(definitions);
-  const refused = dag && refuseDag(validateDag(dag, find.function, find.dag));
+  const [refused] = dags.flatMap(
+    (dag) => refuseDag(validateDag(dag, find.function, find.dag)) ?? [],
+  );
   if (refused !== undefined) return refused;
-  const [unfit] = [...definitions.dags, ...functions].flatMap(
+  const [unfit] = [...dags, ...functions].flatMap(
     (one) => catalog.checkNewFields(one) ?? catalog.checkOnFailure(one) ?? [],
   );
-  if (unfit !== undefined) return refuseFailure(unfit);
+  return unfit === undefined ? definitions : refuseFailure(unfit);
+}
+
+/** @returns the answer to send if the draft is refused */
+export async function bindDraft(
+  context: ServerContext,
+  { caller, param, rawBody }: EndpointInput,
+  { functions, dag }: SentDraft,
+): Promise<BoundDraft | HttpAnswer> {
+  const dags = dag && [{ ...dag, name: param('name') }];
+  const definitions = await bindBundledDraft(context, caller, { functions, dags });
+  if ('kind' in definitions) return definitions;
   const draft = {
     sent: JSON.stringify(withDraft.parse(rawBody).draft),
     details: JSON.stringify(detailsOf(definitions)),

@@ -1,7 +1,7 @@
 /**
  * `GET /api/v1/invocations`: finds runs.
  */
-import { invocationList, invocationStatus } from '@stormglass/contract';
+import { invocationList, invocationStatus, isDefinitionPath } from '@stormglass/contract';
 import {
   type DefinitionKind,
   idOf,
@@ -72,6 +72,12 @@ const listQuery = pageQuery.extend({
   cursor: cursorText(/^\d{1,15}$/u),
   dag: z.string().optional(),
   function: z.string().optional(),
+  calls: several(isDefinitionPath, 'a name such as functions/addTax or dags/price')
+    .optional()
+    .describe(
+      'Runs of this function or DAG, and runs that called it as a node or through `cloud.invoke`.',
+    ),
+  trials: z.stringbool().optional().describe('Drafts and dry runs, or all other runs.'),
   name: z.string().optional().describe('Runs with exactly this name.'),
   trigger: several((value) => value !== '', 'the name of a trigger').optional(),
   status: oneOf(statuses),
@@ -153,6 +159,18 @@ export const targetFilters = async (
   ...(await targetFilter(context, 'function', names.function)),
 ];
 
+/** @param paths such as `functions/addTax` or `dags/price` */
+export async function filtersOfPaths(
+  context: ServerContext,
+  paths: readonly string[],
+): Promise<readonly TargetFilter[]> {
+  const filters = paths.map((path) => {
+    const [folder, name] = path.split('/');
+    return targetFilter(context, folder === 'dags' ? 'dag' : 'function', name);
+  });
+  return (await Promise.all(filters)).flat();
+}
+
 export function invocationListRoute(context: ServerContext): Endpoint {
   const { catalog, history, runs } = context;
   return queryEndpoint({
@@ -175,12 +193,13 @@ export function invocationListRoute(context: ServerContext): Endpoint {
     problems: [],
     handle: async (
       { caller },
-      { cursor, limit, dag, function: ofFunction, with: extras = [], ...rest },
+      { cursor, limit, dag, function: ofFunction, calls, with: extras = [], ...rest },
     ) => {
       const targets = await targetFilters(context, { dag, function: ofFunction });
       const filter = {
         ...rest,
         targets,
+        calls: calls && (await filtersOfPaths(context, calls)),
         before: cursor,
         masksLinks: caller.tokenRole === 'read',
       };

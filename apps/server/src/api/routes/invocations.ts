@@ -82,12 +82,12 @@ async function whyUnknown({ history, cluster }: ServerContext): Promise<string> 
   );
 }
 
-async function withRun(
+export async function withRun(
   context: ServerContext,
-  { param }: EndpointInput,
+  input: Pick<EndpointInput, 'param'> | string,
   then: (run: RunRecord) => HttpAnswer | Promise<HttpAnswer>,
 ): Promise<HttpAnswer> {
-  const id = param('id');
+  const id = typeof input === 'string' ? input : input.param('id');
   await context.runs.whenDelivered(id);
   const run = await context.runs.find(id);
   if (run !== undefined) return then(runWithContact(run, () => context.signIns.ownerName()));

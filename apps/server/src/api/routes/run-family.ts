@@ -22,7 +22,7 @@ const NO_CHECKPOINT = 'Its trace lacks the events of a checkpoint.';
 /** Code without these words has no way to `fetch`. */
 const MAY_FETCH = /fetch|import|require|\bfrom\s*['"]|globalThis/u;
 
-async function tracedRunOf(
+export async function tracedRunOf(
   { catalog, cluster, runs }: ServerContext,
   run: RunRecord,
   withKeys: boolean,

@@ -61,7 +61,12 @@ export async function loadSources(
       version: newest.version,
       behind: await functions.changes.since(reference.version, newest),
     };
-    details.push({ ...functionDetailOf(definition), name: reference.name, current });
+    details.push({
+      ...functionDetailOf(definition),
+      name: reference.name,
+      current,
+      isInvoked: reference.isInvoked,
+    });
   }
   const subDags: NonNullable<InvocationProgram['subDags']> = [];
   for (const reference of program.subDags) {

@@ -13,13 +13,14 @@ import {
 } from '@stormglass/contract';
 import {
   beginningOf,
+  type Catalog,
   groupIdOf,
   hasRunEnded,
   hasRunFailed,
   lacksShownArguments,
-  type Catalog,
   memberOfConcern,
   parseProgram,
+  partsOf,
   type Program,
   resultsBeside,
   type RunRecord,
@@ -86,8 +87,12 @@ async function sinceThen(catalog: Catalog, { program, draft }: RunRecord): Promi
   if (draft !== undefined && program.version === 0) return {};
   const newest = catalog.of(program.kind).newest(program);
   if (newest === undefined) return { behind: 0, deleted: true };
+  let behind = await catalog.changesSince(program.kind, program);
+  for (const kind of ['function', 'dag'] as const)
+    for (const part of partsOf(program, kind))
+      if (part.isInvoked && part.version > 0) behind += await catalog.changesSince(kind, part);
   return {
-    behind: await catalog.changesSince(program.kind, program),
+    behind,
     ranAs: newest.name === program.name ? undefined : program.name,
   };
 }

@@ -2,7 +2,12 @@
 import type { DagDetail } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listNewestRuns } from '../../base/backend/last-run.ts';
-import { dagAddress, runsAddress, triggersAddress } from '../../base/address/addresses.ts';
+import {
+  dagAddress,
+  functionAddress,
+  runsAddress,
+  triggersAddress,
+} from '../../base/address/addresses.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { POLL_INTERVAL_MS, useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
@@ -75,7 +80,12 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
   const backend = useBackend();
   const { value, problem } = useRequest(
     ['function runs', name],
-    () => listNewestRuns(backend, { function: name, limit: RUNS_SHOWN, with: 'marks,summary' }),
+    () =>
+      listNewestRuns(backend, {
+        calls: `functions/${name}`,
+        limit: RUNS_SHOWN,
+        with: 'marks,summary',
+      }),
     POLL_INTERVAL_MS,
   );
   const row = health.functions.get(name);
@@ -89,7 +99,7 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
               <span className={table['quiet']}>
                 {row.estimated === true && 'about '}
                 {countText(callsOf(row), 'call')} in the {HEALTH_SPAN}
-                {callsOf(row) > row.runs && ', with those in DAGs'}
+                {callsOf(row) > row.runs && ', with those from other code'}
               </span>
               <Marks
                 row={row}
@@ -98,18 +108,16 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
               />
             </>
           )}
-          <Link href={runsAddress({ function: name })}>All runs</Link>
+          <Link href={runsAddress({ calls: `functions/${name}` })}>All runs</Link>
         </>
       }
     >
       <RetryNotice problem={problem} />
       {value?.invocations.length === 0 ? (
-        <PanelNote>
-          It has not run outside a DAG. Calls in a DAG are among that DAG’s runs.
-        </PanelNote>
+        <PanelNote>No run has called it.</PanelNote>
       ) : (
         <div className={styles['runs']}>
-          <RunTable runs={value?.invocations ?? []} isScoped />
+          <RunTable runs={value?.invocations ?? []} />
         </div>
       )}
     </Panel>
@@ -120,17 +128,21 @@ export function FunctionUse({ name }: { readonly name: string }) {
   const [definitions, health] = [useDefinitions(), useHealth()];
   const mayChange = useMayChange();
   const { dags, triggers } = usersOf(name, definitions);
+  const callers = definitions.functions?.filter(({ invokes }) => invokes?.includes(name)) ?? [];
   return (
     <>
       <RetryNotice problem={definitions.problem} />
       {definitions.dags && definitions.triggers && (
         <PanelPair>
           <Panel title="Used by">
-            {dags.length === 0 ? (
-              <PanelNote>No DAG uses it.</PanelNote>
-            ) : (
-              <UsingDags name={name} dags={dags} health={health} />
-            )}
+            {dags.length + callers.length === 0 && <PanelNote>No DAG uses it.</PanelNote>}
+            {dags.length > 0 && <UsingDags name={name} dags={dags} health={health} />}
+            {callers.map((caller) => (
+              <PanelNote key={caller.name}>
+                The function <Link href={functionAddress(caller.name)}>{caller.name}</Link> invokes
+                it.
+              </PanelNote>
+            ))}
           </Panel>
           <Panel
             title="Triggers"

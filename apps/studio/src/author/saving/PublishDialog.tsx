@@ -20,6 +20,7 @@ import type { Choice } from './question-store.ts';
 import { BlockChanges } from '../../base/diff/BlockChanges.tsx';
 import dialog from '../../base/ui/Dialog.module.css';
 import styles from './PublishDialog.module.css';
+import { ReplayPanel } from './replay/ReplayPanel.tsx';
 
 interface Row {
   readonly key: string;
@@ -137,6 +138,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
     <Dialog
       title="Publish the draft?"
       isOpen
+      isWide={question.replay !== undefined}
       onClose={() => choose('cancel')}
       actions={
         <>
@@ -160,6 +162,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           void confirm();
         }}
       >
+        {question.replay && <ReplayPanel {...question.replay} />}
         {isNew && (
           <Field
             label="Name of the DAG"

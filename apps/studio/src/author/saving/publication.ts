@@ -6,6 +6,7 @@ import type { FixedKey } from '../../base/document/fixed-key.ts';
 import type { BlockChange } from '../../base/diff/block-changes.ts';
 import type { ForgottenItems } from './forgotten-items.ts';
 import type { Resumer } from '../problems/unfit-resumes.ts';
+import type { ReplayedDraft } from '../../base/run/compare/replayed-draft.ts';
 
 export interface Change {
   readonly kind: 'dag' | 'function' | 'trigger';
@@ -44,6 +45,10 @@ export interface Publication {
       }
     | undefined;
   /** The open DAG's requests whose idempotency key is the same in all runs. */
+  /** The draft, and the names of the published definitions that it changes. Absent if it changes none. */
+  readonly replay?:
+    | { readonly draft: ReplayedDraft; readonly names: readonly string[] }
+    | undefined;
   readonly fixedKeys?: readonly FixedKey[] | undefined;
   readonly forgotten?: readonly ForgottenItems[] | undefined;
   readonly warnings?: BundleImported['warnings'];

@@ -11,7 +11,12 @@ import {
   orAbsent,
   previewBundle,
 } from '@stormglass/client';
-import type { BundleBody, DagDetail, Problem } from '@stormglass/contract';
+import {
+  type BundleBody,
+  type DagDetail,
+  isDefinitionPath,
+  type Problem,
+} from '@stormglass/contract';
 import { type DagName, type FunctionName, NAME_PATTERN } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { dagText } from '../../base/diff/dag-changes.ts';
@@ -177,6 +182,14 @@ async function namesInResumes(
   return [name, ...unlisted.filter((_, at) => found[at]?.ok && found[at].value.name === name)];
 }
 
+/** @param updated such as `functions/addTax` */
+function replayOf({ functions, dag, dags = [] }: BundleBody, updated: readonly string[]) {
+  const names = updated.filter(isDefinitionPath);
+  return names.length === 0
+    ? undefined
+    : { draft: { functions, dags: dag ? [dag, ...dags] : dags }, names };
+}
+
 async function confirmAndSend(
   backend: Backend,
   parts: Parts,
@@ -247,6 +260,7 @@ async function confirmAndSend(
     resumers,
     fixedKeys,
     forgotten: forgotten?.value,
+    replay: replayOf(bundleOf(parts), preview.value.updated),
   } as const;
   const choice = reach.changes.length > 0 ? await promptUser(question) : 'confirm';
   if (choice !== 'confirm') return choice === 'edited' ? 'changed-meanwhile' : 'ended';

@@ -125,9 +125,7 @@ export function InputsPane({ name, place, ports: declared, state, errors }: Inpu
             onChange={(text) => state.type(parameter, text)}
           >
             {warning !== undefined && <p className={styles['warning']}>{warning}</p>}
-            {beginning !== undefined && run !== undefined && (
-              <Truncated beginning={beginning} run={run.record} onRepeated={state.takeFrom} />
-            )}
+            {beginning !== undefined && run !== undefined && <Truncated beginning={beginning} />}
           </InputField>
         );
       })}

@@ -12,11 +12,12 @@ import {
   type FunctionName,
   type InvocationId,
   type NodeId,
-  topNodeOf,
+  outerPathsOf,
 } from '@stormglass/core';
 import { listNewestRuns } from '../../base/backend/last-run.ts';
 import type { Backend } from '../../base/backend/backend.ts';
 import { loadPastRun } from '../../base/backend/past-run.ts';
+import { runOfCard } from '../../base/dag-picture/invoked-calls.ts';
 
 export interface NodeOfRun {
   readonly record: InvocationStatus;
@@ -49,11 +50,18 @@ export async function loadNodeOfRun(
   const found =
     nodes.find(({ id }) => id === wanted) ??
     nodes.find((candidate) => candidate.function === (code?.name ?? name));
-  const node = found?.id ?? wanted ?? name;
-  const ran = nodesAfter(record.status, new RunCursor().seek(events).nodes).get(node);
+  const nested = events.find(
+    (event) =>
+      event.kind === 'function.started' &&
+      event.function === (code?.name ?? name) &&
+      (event.dag ?? event.items) === undefined,
+  );
+  const node =
+    found?.id ?? (nested && 'node' in nested ? nested.node : undefined) ?? wanted ?? name;
+  const ran = runOfCard(nodesAfter(record.status, new RunCursor().seek(events).nodes), node);
   const own = events
     .filter((event) => event.kind === 'fetch.finished')
-    .filter((event) => topNodeOf(event.node ?? '') === node);
+    .filter((event) => [event.node, ...outerPathsOf(event.node ?? '')].includes(node));
   const requests = own.filter(({ attempt }) => attempt === own.at(-1)?.attempt);
   return { ok: true, value: { record, node, ran, requests, source: code?.source, missing } };
 }
@@ -65,7 +73,11 @@ const FAILED = 5;
 /** The newest runs and the newest failed ones of DAGs or functions, newest first and without dry runs. */
 export async function loadRunChoices(
   backend: Backend,
-  subjects: readonly ({ readonly dag: DagName } | { readonly function: FunctionName })[],
+  subjects: readonly (
+    | { readonly dag: DagName }
+    | { readonly function: FunctionName }
+    | { readonly calls: string }
+  )[],
 ): Promise<ApiResult<readonly InvocationStatus[]>> {
   const pages = await Promise.all(
     subjects.flatMap((subject) => [

@@ -5,7 +5,6 @@ import {
   inputsAlong,
   inputsAt,
   inputsOfRun,
-  isRepeatable,
   NO_INPUTS,
   readInputs,
   withEdits,
@@ -80,15 +79,6 @@ test.each([
   const line = lineText(editorText(value));
   expect(line).not.toContain('\n');
   expect(readTyped(line)).toMatchObject({ value });
-});
-
-test('a run is repeated for a whole value only if its request can be made again', () => {
-  expect(isRepeatable({ arguments: { pay: { card: '4242' } } })).toBe(true);
-  expect(isRepeatable({ arguments: { pay: { card: '[masked]' } } })).toBe(false);
-  expect(isRepeatable({ arguments: { pay: { card: '[not kept]' } } })).toBe(false);
-  const said = { arguments: { pay: { card: '[not kept]' } }, lacksArguments: false };
-  expect(isRepeatable(said)).toBe(true);
-  expect(isRepeatable({ arguments: {}, isDraft: true })).toBe(false);
 });
 
 test('a node takes the results beside it along its lines, and its fixed values as they are now', () => {

@@ -10,7 +10,7 @@ import {
   takenEdges,
 } from '@stormglass/core';
 import type { Texts } from '../../base/document/run-form-store.ts';
-import { hasMask, lacksArguments, NOT_KEPT } from '../../base/run/form/hidden-inputs.ts';
+import { NOT_KEPT } from '../../base/run/form/hidden-inputs.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, inputError } from '../inputs/input-text.ts';
 import type { Place } from './place.ts';
@@ -37,7 +37,9 @@ export function inputsOfRun(
   ran: Pick<NodeRun, 'arguments'> | undefined,
 ): RunInputs {
   const request = entriesOf(record.arguments);
-  const given = record.dag === undefined ? request : entriesOf(request.get(node));
+  // The request has nothing for a nested call.
+  const given =
+    record.dag === undefined && !node.includes('/') ? request : entriesOf(request.get(node));
   const texts = new Map([...given].map(([name, value]) => [name, editorText(value)]));
   const truncated = new Map<string, string>();
   for (const [name, text] of Object.entries(ran?.arguments ?? {})) {
@@ -91,15 +93,6 @@ export function inputsAt(
   const filled = [...beside].filter(([port]) => !cut.has(port));
   return { texts: new Map([...filled, ...[...texts].filter(counts)]), truncated: cut };
 }
-
-/** Whether the published DAG and the recorded arguments make the same request again. */
-export const isRepeatable = (
-  run: Pick<InvocationStatus, 'isDraft' | 'arguments' | 'lacksArguments'>,
-): boolean =>
-  run.isDraft !== true &&
-  run.arguments !== undefined &&
-  !lacksArguments(run) &&
-  !hasMask(JSON.stringify(run.arguments));
 
 /** Typed texts replace a run's values, also truncated ones. */
 export const withEdits = ({ texts, truncated }: RunInputs, edits: Texts): RunInputs => ({

@@ -51,7 +51,11 @@ export function useInputs(
   const typed = useStore(runFormStore, (forms) => forms.get(form)?.texts) ?? NO_EDITS;
   const subjects =
     place === undefined
-      ? [{ function: name }, ...(users ?? []).slice(0, DAGS_MAX).map((dag) => ({ dag }))]
+      ? [
+          { function: name },
+          { calls: `functions/${name}` },
+          ...(users ?? []).slice(0, DAGS_MAX).map((dag) => ({ dag })),
+        ]
       : [{ dag: place.dag }];
   const listed = useRequest(
     ['workbench runs', subjects, given],

@@ -32,6 +32,12 @@ export const runsAddress = (filters: Query): string => `/runs${queryText(filters
 export const whyAddress = (run: InvocationId, key?: Key): string =>
   `/runs/${encodeURIComponent(run)}/why${queryText({ key })}`;
 
+/** @param b a run's id, or `draft` or `published` for a replay of `a` */
+export const compareAddress = (a: InvocationId, b: string): string =>
+  `/compare${queryText({ a, b })}`;
+
+export const reachAddress = (key: Key, etag: string): string => `/reach${queryText({ key, etag })}`;
+
 export const workerAddress = (worker: WorkerId): string =>
   `/cluster/workers/${encodeURIComponent(worker)}`;
 

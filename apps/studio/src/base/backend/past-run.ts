@@ -33,6 +33,7 @@ export const functionBehind = ({
 /** How many versions of the DAG and its functions have changed something since the run, in total. */
 export const versionsBehind = ({ record, program }: PastRun): number =>
   program.functions.reduce(
-    (sum, ran) => sum + functionBehind(ran),
-    program.dag === undefined ? 0 : (record.behind ?? 0),
+    // The record counts the changes of the target, and of what it has invoked.
+    (sum, ran) => sum + (ran.isInvoked || program.dag === undefined ? 0 : functionBehind(ran)),
+    record.behind ?? 0,
   );

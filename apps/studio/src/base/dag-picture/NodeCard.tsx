@@ -6,6 +6,7 @@ import { withBreaks } from '../ui/with-breaks.tsx';
 import { hasRows, type NodeForm } from './arrange.ts';
 import { BlockIcon, Sentence } from '../blocks/Sentence.tsx';
 import type { BlockSentence } from '../blocks/sentence.ts';
+import { cardNameOf } from './invoked-calls.ts';
 import styles from './NodeCard.module.css';
 
 export interface NodeLook {
@@ -59,7 +60,7 @@ export function NodeCard(props: NodeCardProps) {
         {sentence === undefined ? (
           <>
             {(form === 'full' || form === 'row') && <NodeIcon node={node} />}
-            <b title={callee === id ? id : `${id}: ${callee}`}>{withBreaks(id)}</b>
+            <b title={callee === id ? id : `${id}: ${callee}`}>{withBreaks(cardNameOf(id))}</b>
           </>
         ) : (
           <>

@@ -15,11 +15,12 @@ import {
 } from './document-store.ts';
 import { toDagBody } from './document.ts';
 import { isRecord } from './stored-document.ts';
+import { isInvokedCard, runOfCard } from '../dag-picture/invoked-calls.ts';
 import { idsOverTime } from './node-renames.ts';
 
 /** The node may have been renamed in the editor since it ran. */
 export function runOfNode({ nodes }: RunState, node: NodeId): NodeRun | undefined {
-  if (nodes.size === 0 || nodes.has(node)) return nodes.get(node);
+  if (nodes.size === 0 || nodes.has(node) || isInvokedCard(node)) return runOfCard(nodes, node);
   return nodes.get(
     idsOverTime(documentStore.getState().history, node).find((id) => nodes.has(id)) ?? node,
   );

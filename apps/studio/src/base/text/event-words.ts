@@ -113,6 +113,13 @@ const eventWords: { readonly [K in EventKind]: EventWords<RecordOf<K>> } = {
       (isPhantom === true ? rangeRefusals : refusals)[because],
     ],
   },
+  'function.deferred': {
+    group: 'run',
+    noun: 'request to another run',
+    sentence: ({ node, operation, target }) => [
+      `${node} asks to ${operation} ${target}, which happens when its run commits`,
+    ],
+  },
   'invocation.committed': {
     group: 'run',
     noun: 'commit',

@@ -19,14 +19,20 @@ import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
 import panel from '../../author/panel/Panel.module.css';
 import styles from './Run.module.css';
+import { withInvokedCalls } from '../../base/dag-picture/invoked-calls.ts';
+import { useSameJson } from '../../base/ui/use-same-json.ts';
 
 export interface Program {
   readonly dag?: DagDetail | undefined;
   readonly functions: readonly FunctionDetail[];
 }
 
+/** A function that runs alone comes before those that it has invoked. */
 const graphOf = ({ dag, functions }: Program): ShownDag => ({
-  ...(dag ?? { nodes: functions.map(({ name }) => ({ id: name, function: name })), edges: [] }),
+  ...(dag ?? {
+    nodes: functions.slice(0, 1).map(({ name }) => ({ id: name, function: name })),
+    edges: [],
+  }),
   functions,
 });
 
@@ -58,7 +64,10 @@ export function ReadOnlyWorkspace({
   cause,
 }: ReadOnlyWorkspaceProps) {
   const backend = useBackend();
-  const graph = useMemo(() => graphOf(program), [program]);
+  const records = useRun((shown) => shown.records);
+  const graph = useSameJson(
+    useMemo(() => withInvokedCalls(graphOf(program), records), [program, records]),
+  );
   const boxes = useMemo(() => boxesOf(graph), [graph]);
   const isCut = useRun((run) => run.trace?.missing !== undefined);
   const selected = useSelectedNode();

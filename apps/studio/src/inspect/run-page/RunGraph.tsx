@@ -27,6 +27,7 @@ import { takesEdge } from '../../base/text/flow-texts.ts';
 import { durationText } from '../../base/text/format-amount.ts';
 import { callWord } from '../../base/text/status-words.ts';
 import type { RunTime } from './time/run-time.ts';
+import { isInvokedCard, runOfCard } from '../../base/dag-picture/invoked-calls.ts';
 
 const TONES: Partial<Record<NodeRun['status'], 'bad' | 'on' | 'off'>> = {
   failed: 'bad',
@@ -48,7 +49,7 @@ export function RunGraph({ dag, time }: RunGraphProps) {
   const selected = useSelectedNode();
   const outgoing = useMemo(() => Map.groupBy(dag.edges, ({ from }) => from), [dag]);
   const boxes = useMemo(() => boxesOf(dag), [dag]);
-  const runOf = (id: string) => ownOrEarlier(own.get(id), earlier.get(id));
+  const runOf = (id: string) => ownOrEarlier(runOfCard(own, id), earlier.get(id));
   const timeOf = (id: string) => times.get(id) ?? runOf(id)?.durationUs;
   // A person's thinking is no latency.
   const workUsOf = ({ id, wait }: DagNode) => (wait === undefined ? timeOf(id) : undefined);
@@ -114,6 +115,7 @@ export function RunGraph({ dag, time }: RunGraphProps) {
           };
         }}
         wireLook={({ from, to }, index) => {
+          if (isInvokedCard(to)) return {};
           const trigger = runOf(from)?.triggers.find((candidate) => candidate.to === to);
           const isTaken = trigger !== undefined && takesEdge(trigger, index);
           return {

@@ -1,22 +1,19 @@
 /** The one page of a run, of a DAG or of a function. It leaves the editor's document alone. */
 import type { InvocationStatus } from '@stormglass/contract';
 import { type InvocationId, topNodeOf } from '@stormglass/core';
-import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
 import { Redirect } from 'wouter';
 import { listedRunAddress, subjectOf } from '../../base/address/addresses.ts';
 import { useAddressQuery } from '../../base/address/use-address-query.ts';
-import { isOpen, useRun } from '../../base/backend/run-store.ts';
+import { useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
 import { hasPython } from '../../base/document/use-has-python.ts';
 import { Page } from '../../base/page/Page.tsx';
 import { RetryNotice } from '../../base/page/RetryNotice.tsx';
 import { SubjectScreen } from '../../base/page/SubjectScreen.tsx';
-import { RerunDialog } from '../../base/run/again/RerunDialog.tsx';
 import { RunAgainDialog } from '../../base/run/again/RunAgainDialog.tsx';
 import { runLabelOf } from '../../base/text/run-label.ts';
 import { Button } from '../../base/ui/Button.tsx';
-import { Menu } from '../../base/ui/Menu.tsx';
 import { usePageTitle } from '../../base/ui/use-page-title.ts';
 import { PinButton } from '../runs/PinButton.tsx';
 import { ReadOnlyWorkspace } from './ReadOnlyWorkspace.tsx';
@@ -30,16 +27,7 @@ import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { DrawnTextContext, useDrawnTextOf } from '../../base/blocks/drawn-names.ts';
 import { NodeCause } from './NodeCause.tsx';
 import styles from './Run.module.css';
-
-const AGAIN = [
-  { id: 'whole', title: 'A new run with this input…' },
-  { id: 'part', title: 'A dry run from one node…' },
-] as const;
-
-function firstNodeOf({ record, program }: RunPage): string | undefined {
-  const failed = record.error?.['node'];
-  return typeof failed === 'string' ? topNodeOf(failed) : program.dag?.nodes[0]?.id;
-}
+import { CompareMenu } from '../across/CompareMenu.tsx';
 
 /** A succeeded run's page opens at the request that its headline names, if a block has sent that. */
 function sendingBlockOf({ record, program: { dag, functions }, effects }: RunPage) {
@@ -52,23 +40,15 @@ function sendingBlockOf({ record, program: { dag, functions }, effects }: RunPag
   return record.status === 'succeeded' && isBlock === true ? node?.id : undefined;
 }
 
-function AgainMenu({ page }: { readonly page: RunPage }) {
-  const { record } = page;
-  const [chosen, setChosen] = useState<(typeof AGAIN)[number]['id']>();
-  const close = () => setChosen(undefined);
-  const from = record.dag === undefined || isOpen(record.status) ? undefined : firstNodeOf(page);
-  if (!useMayChange() || record.deleted === true) return null;
+function AgainButton({ run }: { readonly run: InvocationStatus }) {
+  const [isAsking, setAsking] = useState(false);
+  if (!useMayChange() || run.deleted === true) return null;
   return (
     <>
-      <Menu label="Again" items={from === undefined ? [AGAIN[0]] : AGAIN} onChoose={setChosen}>
-        <Button data-testid="again-menu">
-          Again <ChevronDown size={14} aria-hidden />
-        </Button>
-      </Menu>
-      {chosen === 'whole' && <RunAgainDialog invocation={record.invocation} onClose={close} />}
-      {chosen === 'part' && from !== undefined && (
-        <RerunDialog run={record} from={from} onClose={close} />
-      )}
+      <Button data-testid="run-again" onPress={() => setAsking(true)}>
+        Again…
+      </Button>
+      {isAsking && <RunAgainDialog invocation={run.invocation} onClose={() => setAsking(false)} />}
     </>
   );
 }
@@ -88,7 +68,8 @@ function LoadedRun({ page }: { readonly page: RunPage }) {
       actions={
         <>
           <PinButton run={record} />
-          <AgainMenu page={page} />
+          <CompareMenu run={record} />
+          <AgainButton run={record} />
         </>
       }
     >

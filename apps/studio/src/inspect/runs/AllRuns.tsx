@@ -19,6 +19,7 @@ import { useRequest } from '../../base/backend/queries.ts';
 import { totalText } from './total-text.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import page from '../../base/page/Page.module.css';
+import { subjectOf } from '../../base/address/addresses.ts';
 
 const PAGE_LENGTH = 50;
 
@@ -56,7 +57,11 @@ function Total({ shown, filters, cursor }: TotalProps) {
 export function AllRuns({ scope }: { readonly scope: AddressQuery | undefined }) {
   const backend = useBackend();
   const asked = Object.entries(useAddressQuery()).filter(([name]) => filterNames.includes(name));
-  const filters: AddressQuery = { ...Object.fromEntries(asked), ...scope };
+  // A filter by version or node is about the subject's own runs, so it leaves out the runs that called it.
+  const [kind, subject] = Object.entries(scope ?? {})[0] ?? [];
+  const runsOf =
+    subject === undefined || asked.length > 0 ? scope : { calls: `${kind}s/${subject}` };
+  const filters: AddressQuery = { ...Object.fromEntries(asked), ...runsOf };
   const isFiltered = asked.length > 0;
   const {
     rows,
@@ -120,7 +125,10 @@ export function AllRuns({ scope }: { readonly scope: AddressQuery | undefined })
             : 'This filter searches traces: a run with its trace off is not found.'}
         </p>
       )}
-      <RunTable runs={rows} isScoped={scope !== undefined} />
+      <RunTable
+        runs={rows}
+        isScoped={scope !== undefined && rows.every((run) => subjectOf(run).name === subject)}
+      />
       <ListEnd paging={paging} more="Older runs" isEmpty={rows.length === 0}>
         {isFiltered
           ? 'No kept run matches these filters.'

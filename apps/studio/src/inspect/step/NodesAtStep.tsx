@@ -1,6 +1,6 @@
 /** The run's DAG at the current step, in Step and in the Lab. A click on a node jumps to its call. */
 import { type Moment, type NodeRun, RunCursor } from '@stormglass/contract';
-import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
+import { type DagEdge, type DagNode } from '@stormglass/core';
 import { useMemo, useState } from 'react';
 import { DagGraph } from '../../base/dag-picture/DagGraph.tsx';
 import type { NodeLook } from '../../base/dag-picture/NodeCard.tsx';
@@ -21,6 +21,12 @@ import { countText } from '../../base/text/format-amount.ts';
 import { useDrawnText } from '../../base/blocks/drawn-names.ts';
 import { crosses, type Trigger } from './session/session-at.ts';
 import styles from './Step.module.css';
+import {
+  cardOfPath,
+  isInvokedCard,
+  runOfCard,
+  withInvokedCalls,
+} from '../../base/dag-picture/invoked-calls.ts';
 
 interface NodesAtStepProps {
   readonly dag: ShownDag;
@@ -38,9 +44,6 @@ interface NodesAtStepProps {
 const ROWS_HEIGHT = 44;
 const RESULT_ROOM = 18;
 
-const nodeOf = ({ isOwn, record }: Moment) =>
-  isOwn && 'node' in record ? topNodeOf(record.node ?? '') : undefined;
-
 function Access({ access }: { readonly access: Moment }) {
   const { record } = access;
   if (record.kind !== 'cache.read' && record.kind !== 'cache.write') return null;
@@ -56,9 +59,22 @@ function Access({ access }: { readonly access: Moment }) {
   );
 }
 
+/** The graph with the calls that the run has made through `cloud.invoke`. */
+export const useGraphOfRun = <Dag extends ShownDag>(dag: Dag, { timeline }: Scene): Dag =>
+  useMemo(
+    () =>
+      withInvokedCalls(
+        dag,
+        timeline.moments.flatMap(({ isOwn, record }) => (isOwn ? record : [])),
+      ),
+    [dag, timeline],
+  );
+
 export function NodesAtStep(props: NodesAtStepProps) {
   const { dag, scene, lead, moves, earlier, isRuleOpen, onSession } = props;
   const { timeline, head, followed } = scene;
+  const nodeOf = ({ isOwn, record }: Moment) =>
+    isOwn && 'node' in record ? cardOfPath(dag, record.node ?? '') : undefined;
   const [cursor] = useState(() => new RunCursor());
   // Stepping back refolds from the start, so leave out key events, which do not affect a node's status.
   const progress = useMemo(
@@ -82,11 +98,11 @@ export function NodesAtStep(props: NodesAtStepProps) {
     }),
   );
   const drawn = useDrawnText();
-  const accesses = lastAccessesOf(scene, view);
+  const accesses = lastAccessesOf(scene, view, (path) => cardOfPath(dag, path));
   const current = nodeOf(lead ?? head);
   const nodeLook = ({ id }: DagNode): NodeLook => {
-    const run = ownOrEarlier(view.nodes.get(id), earlier?.get(id));
-    const inputs = dag.edges.filter(({ to }) => to === id);
+    const run = ownOrEarlier(runOfCard(view.nodes, id), earlier?.get(id));
+    const inputs = isInvokedCard(id) ? [] : dag.edges.filter(({ to }) => to === id);
     const { status, word, detail } = nodeStateOf(
       run,
       callOf(id),
@@ -94,7 +110,7 @@ export function NodesAtStep(props: NodesAtStepProps) {
       head,
       view.summary?.waitsAt,
     );
-    const isCommitted = run !== view.nodes.get(id) && status === 'succeeded';
+    const isCommitted = run !== runOfCard(view.nodes, id) && status === 'succeeded';
     const state = isCommitted ? 'committed earlier' : drawn(`${word} ${detail}`.trim());
     const access = accesses.get(id);
     const isIdle = status === 'waiting' || status === 'skipped';
@@ -130,6 +146,7 @@ export function NodesAtStep(props: NodesAtStepProps) {
     };
   };
   const wireLook = ({ from, to }: DagEdge, index: number) => {
+    if (isInvokedCard(to)) return { isUntaken: runOfCard(view.nodes, to) === undefined };
     const trigger = triggers.get(`${from} ${to}`);
     if (trigger === undefined || !takesEdge(trigger, index)) return { isUntaken: true };
     const isCrossing = crosses(timeline, trigger);
@@ -153,7 +170,9 @@ export function NodesAtStep(props: NodesAtStepProps) {
     };
   };
   const goToNode = (id: string, isShifted: boolean) => {
-    const moments = callOf(id)?.moments;
+    const moments = isInvokedCard(id)
+      ? timeline.moments.filter((one) => nodeOf(one) === id)
+      : callOf(id)?.moments;
     if (moments !== undefined)
       moves.select(moments.findLast(({ key }) => key === followed) ?? moments[0], isShifted);
   };

@@ -52,13 +52,17 @@ export function nodeStateOf(
 }
 
 /** By node, its last access of the followed key in the attempt that is shown. */
-export function lastAccessesOf({ timeline, followed = '', head }: Scene, { summary }: RunView) {
+export function lastAccessesOf(
+  { timeline, followed = '', head }: Scene,
+  { summary }: RunView,
+  cardOf = topNodeOf,
+) {
   const last = new Map<string | undefined, Moment>();
   for (const moment of timeline.byKey.get(followed) ?? []) {
     const { record, isOwn, step } = moment;
     if (step > head.step) break;
     if (isOwn && 'node' in record && 'attempt' in record && record.attempt === summary?.attempt)
-      last.set(topNodeOf(record.node ?? ''), moment);
+      last.set(cardOf(record.node ?? ''), moment);
   }
   return last;
 }

@@ -18,7 +18,7 @@ import { CallPane } from './code/CallPane.tsx';
 import { operationText } from './code/operations.ts';
 import { Outline } from './code/Outline.tsx';
 import type { Moves } from './moves.ts';
-import { NodesAtStep } from './NodesAtStep.tsx';
+import { NodesAtStep, useGraphOfRun } from './NodesAtStep.tsx';
 import { isConflict, markOf, type Scene } from './scene.ts';
 import { stepSentence } from './step-sentence.ts';
 import { badgeOf, type Side, type Stop, stopText, timeOf } from './two-runs.ts';
@@ -63,8 +63,9 @@ export function PanesOfOne(
   const isPast = ({ step }: Moment) => step <= head.step;
   const call = node && callViewOf(timeline, node, isPast, head);
   const ran = call ? functionOf(graph, call) : undefined;
-  const nodes = (graph.nodes.length > 1 || !call) && (
-    <NodesAtStep dag={graph} {...{ scene, moves, earlier, isRuleOpen, onSession }} />
+  const drawn = useGraphOfRun(graph, scene);
+  const nodes = (drawn.nodes.length > 1 || !call) && (
+    <NodesAtStep dag={drawn} {...{ scene, moves, earlier, isRuleOpen, onSession }} />
   );
   return (
     <>

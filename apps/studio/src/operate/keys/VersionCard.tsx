@@ -6,7 +6,7 @@ import { Link } from 'wouter';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Mark } from '../../base/ui/Mark.tsx';
-import { runsAddress } from '../../base/address/addresses.ts';
+import { reachAddress } from '../../base/address/addresses.ts';
 import { timeText } from '../../base/text/time-text.ts';
 import { ExpiryBadge } from './ExpiryBadge.tsx';
 import { MomentLink } from './MomentLink.tsx';
@@ -115,6 +115,9 @@ export function VersionCard(props: VersionCardProps) {
         {siblings > 1 && <span className={page['badge']}>{siblings} concurrent values</span>}
       </div>
       <Values name={name} entry={entry} />
+      <p className={page['line']}>
+        <Link href={reachAddress(name, entry.etag)}>What did it reach?</Link>
+      </p>
       {reads.length === 0 && !readsOmitted ? (
         <p className={page['quiet']}>No recorded read.</p>
       ) : (
@@ -143,11 +146,6 @@ export function VersionCard(props: VersionCardProps) {
           {(isOpen || opensItself) && (
             <ReadTable etag={entry.etag} name={name} reads={isStaleOnly ? stale : reads} />
           )}
-          <p className={page['line']}>
-            <Link href={runsAddress({ read: `${name}@${entry.etag}` })}>
-              All runs that got this version
-            </Link>
-          </p>
         </details>
       )}
     </section>

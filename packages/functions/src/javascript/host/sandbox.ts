@@ -324,13 +324,17 @@ export class Realm implements Instance {
 
   start(
     slot: number,
-    call: Pick<FunctionCall, 'id' | 'firstRun' | 'keyPath' | 'nominalStartMs'>,
+    call: Pick<FunctionCall, 'id' | 'shownId' | 'firstRun' | 'keyPath' | 'nominalStartMs'>,
     texts: readonly (string | undefined)[],
     timeoutMs: number,
   ): ReturnType<typeof start> {
-    return this.#start.applySync(undefined, [slot, call.id, callOriginOf(call), ...texts], {
-      timeout: timeoutMs,
-    });
+    return this.#start.applySync(
+      undefined,
+      [slot, call.shownId ?? call.id, callOriginOf(call), ...texts],
+      {
+        timeout: timeoutMs,
+      },
+    );
   }
 
   /** @param handOver the same function in every call */

@@ -67,6 +67,7 @@ import type { TraceBudget } from './trace-budget.ts';
 import { type Trigger, TriggerInbox } from './trigger-inbox.ts';
 import type { ClockReadings } from '../../protocol/values/clock-readings.ts';
 import { AttemptClocks } from './attempt-clocks.ts';
+import type { RecordedCall } from '../../protocol/values/replay.ts';
 
 /** The position of a nested call among its enclosing calls. */
 export interface Nesting {
@@ -184,6 +185,8 @@ export interface Call extends CallId {
   updates?: Map<Key, VectorClock>;
   /** For each key, the expiry time of the value that its last update read, in milliseconds since 1970. */
   expiries?: Map<Key, number>;
+  /** Only in a replay. */
+  recorded?: RecordedCall;
   /** Created at the first chunk. */
   stream?: Streaming;
   /** The function's readings of the clock so far. */
@@ -308,6 +311,8 @@ export class LocalAttempt {
   readonly callees: Callees;
   readonly traceRoom: TraceRoom = { left: NESTED_CALLS_TRACED_MAX };
   readonly clocks = new AttemptClocks();
+  /** The scheduler knows that a call here has drawn from the run's seed. */
+  hasDrawn = false;
   /** Nested calls here that have begun and not ended. */
   nestedInProgress = 0;
   /** A call here has used `cloud.invoke`. */

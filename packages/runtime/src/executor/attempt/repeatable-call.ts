@@ -3,6 +3,8 @@
  * (docs/internals/runs.md#time-and-randomness).
  */
 import type { EarlierClock, Repeatable } from '../../ports/function-host.ts';
+import type { Transport } from '../../ports/transport.ts';
+import { SCHEDULER } from '../../protocol/address.ts';
 import type { ClockReadings } from '../../protocol/values/clock-readings.ts';
 import { uuidTagOf } from '../../protocol/values/drawn-uuids.ts';
 import { withReadings } from './attempt-clocks.ts';
@@ -11,9 +13,11 @@ import type { Call } from './local-attempt.ts';
 
 export class RepeatableCall implements Repeatable {
   readonly #call: Call;
+  readonly #transport: Transport;
 
-  constructor(call: Call) {
+  constructor(call: Call, transport: Transport) {
     this.#call = call;
+    this.#transport = transport;
   }
 
   /** No two calls of a run have the same key. An item with an `eachKey` keeps its key when it moves. */
@@ -30,11 +34,18 @@ export class RepeatableCall implements Repeatable {
   }
 
   noteDrawn(): void {
-    if (this.#call.local.start.seed !== undefined) this.#call.usesSeed = true;
+    const { local } = this.#call;
+    const { seed, trace } = local.start;
+    if (seed === undefined) return;
+    this.#call.usesSeed = true;
+    if (!trace || local.hasDrawn) return;
+    local.hasDrawn = true;
+    this.#transport.send(SCHEDULER, { type: 'scheduler.drawn', invocation: local.invocation });
   }
 
   earlierClock(): EarlierClock | undefined {
-    const { local, name } = this.#call;
+    const { local, name, recorded } = this.#call;
+    if (recorded !== undefined) return { readings: recorded.clock, staysBehind: true };
     const readings = local.start.clocks?.get(name);
     return readings && { readings };
   }

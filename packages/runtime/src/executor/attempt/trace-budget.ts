@@ -5,6 +5,8 @@
 import type { EmittedEvent, RuntimeEvent } from '@stormglass/contract';
 import { ACCESSES_TRACED_MAX } from '../../limits.ts';
 import type { EventSink } from '../../ports/event-sink.ts';
+import { previewOf } from '../../protocol/values/outbound.ts';
+import type { DeferredRequest } from '../../protocol/values/replay.ts';
 
 type OmittedEvent = Extract<RuntimeEvent, { kind: 'events.omitted' }>;
 type LogEvent = Extract<RuntimeEvent, { kind: 'log' }>;
@@ -15,6 +17,7 @@ type AccessKind =
   | 'keys.listed'
   | 'keys.queried'
   | 'cache.write'
+  | 'function.deferred'
   | 'message.sent'
   | 'message.received'
   | 'fetch.finished';
@@ -24,6 +27,7 @@ const countOf = {
   'keys.listed': 'reads',
   'keys.queried': 'reads',
   'cache.write': 'writes',
+  'function.deferred': 'writes',
   'message.sent': 'messages',
   'message.received': 'messages',
   'fetch.finished': 'requests',
@@ -74,6 +78,14 @@ export class TraceBudget {
   queried(facts: Omit<QueriedEvent, 'kind' | keyof CallOrigin>): void {
     if (this.take('keys.queried'))
       this.#events.emit({ kind: 'keys.queried', ...this.#origin, ...facts });
+  }
+
+  /** Adds a start, a resume or a cancellation to the trace. It counts as one write. */
+  deferred(request: DeferredRequest): void {
+    if (!this.take('function.deferred')) return;
+    const cut = Object.entries(request.arguments).map(([name, text]) => [name, previewOf(text)]);
+    const event = { kind: 'function.deferred', ...this.#origin, ...request } as const;
+    this.#events.emit({ ...event, arguments: Object.fromEntries(cut) });
   }
 
   /** @param calls the total number of this call's nested calls that have been omitted so far */

@@ -28,7 +28,7 @@ import type { Cancel } from '../../ports/timers.ts';
 import type { FoundPositions } from '../../protocol/values/query.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import type { Flushes } from './flushes.ts';
-import { type KeyLister, LISTED_KEYS_TRACED_MAX, UNANSWERED } from './key-lister.ts';
+import { type KeyLister, UNANSWERED } from './key-lister.ts';
 
 export type QueryRequest = Extract<CloudRequest, { type: 'query' | 'count' | 'list' }>;
 type Reply = (reply: CloudReply) => void;
@@ -61,6 +61,8 @@ interface Asking {
   readonly beganUs: number;
   /** The answer to the last scan. */
   found?: FoundPositions;
+  /** The groups of the reads of its rows. */
+  rowReads?: number[];
 }
 
 /** The reply to a failed query. An invalid query is reported as the function's own error. */
@@ -117,7 +119,11 @@ export class CallQueries {
         this.#advance(asking);
       };
       const { readRows, withLocks } = this.#options;
-      withLocks(call, keys, () => readRows(call, { keys, line }, onRows, reply));
+      withLocks(call, keys, () => {
+        call.readGroup += 1;
+        (asking.rowReads ??= []).push(call.readGroup);
+        readRows(call, { keys, line }, onRows, reply);
+      });
     }
   }
 
@@ -169,11 +175,17 @@ export class CallQueries {
   }
 
   #trace(
-    { call, request, plan, line, beganUs }: Asking,
+    { call, request, plan, line, beganUs, rowReads }: Asking,
     { rows, count, cursor, range }: QueryAnswer,
   ): void {
-    const keys = rows.slice(0, LISTED_KEYS_TRACED_MAX).map(({ key }) => key);
-    const facts = { count, keys, durationUs: this.#options.ports.clock.nowUs() - beganUs, line };
+    const keys = rows.map(({ key }) => key);
+    const facts = {
+      count,
+      keys,
+      rowReads,
+      durationUs: this.#options.ports.clock.nowUs() - beganUs,
+      line,
+    };
     if (request.type === 'list') {
       const { prefix, after, limit } = request;
       call.traceBudget?.listed({ prefix, after, limit, ...facts });
@@ -183,11 +195,15 @@ export class CallQueries {
     call.traceBudget?.queried({
       ...(index === undefined ? { prefix } : { index, indexed: keyIndexOf(range.index) }),
       ...{ where, order, limit, cursor: plan.query.cursor, ...facts },
-      ...(cursor !== undefined && { hasMore: true }),
+      ...(cursor !== undefined && { hasMore: true, next: cursor }),
       ...(request.type === 'count' && { isCount: true }),
     });
   }
 }
 
-const optionsOfList = ({ prefix, after, limit }: Extract<QueryRequest, { type: 'list' }>): string =>
+export const optionsOfList = ({
+  prefix,
+  after,
+  limit,
+}: Extract<QueryRequest, { type: 'list' }>): string =>
   JSON.stringify({ prefix, limit, where: after === undefined ? {} : { $key: { gt: after } } });

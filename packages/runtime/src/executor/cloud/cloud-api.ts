@@ -9,7 +9,6 @@ import {
   clocksEqual,
   type CloudRequestType,
   type EncodedValue,
-  type ExecutorId,
   expiryFor,
   type Failure,
   groundTagOf,
@@ -65,7 +64,7 @@ import {
   withLocks,
 } from './in-turn.ts';
 import { expiryText, keptExpiryMs, onReadForUpdate } from './kept-expiry.ts';
-import { type KeyLister, LISTED_KEYS_TRACED_MAX } from './key-lister.ts';
+import { type KeyLister } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
 import { awaited, type Call, type Callings, type LocalAttempt } from '../attempt/local-attempt.ts';
 import type { Messenger } from './messenger.ts';
@@ -76,6 +75,7 @@ import { CallQueries, type QueryRequest } from './call-queries.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import { hideExpired } from '../../time/hide-expired.ts';
 import { isReread, rereadVersions } from './rereads.ts';
+import { ReplayedCalls, type ReplayedCallsOptions } from './replayed-calls.ts';
 
 /** Longer than any function may run, and within the range of a timer. */
 const SLEEP_MS_MAX = 24 * 60 * 60 * 1_000;
@@ -107,12 +107,15 @@ interface ValuesReader {
 }
 
 type GetResult = MessageOf<'cache.get-result'>;
+/** In a replay, the values are `recorded`. */
+type ArgumentsRead = Pick<GetResult, 'session' | 'found' | 'restart' | 'failure'> & {
+  readonly recorded?: Values;
+};
 type WriteResult = MessageOf<'cache.write-result'>;
 
-interface CloudApiOptions {
+interface CloudApiOptions extends ReplayedCallsOptions {
   readonly ports: Ports;
   readonly worker: WorkerId;
-  readonly executor: ExecutorId;
   readonly incarnation: number;
   readonly effects: EffectGate;
   readonly messenger: Messenger;
@@ -128,6 +131,7 @@ interface CloudApiOptions {
 }
 
 export class CloudApi {
+  readonly replayed: ReplayedCalls;
   readonly #options: CloudApiOptions;
   readonly #cache: Address;
   // The cache is in the same process, so gets and writes need neither retries nor timeouts.
@@ -163,6 +167,7 @@ export class CloudApi {
         this.#readRows(call, keys, line, then, refuse),
     });
     this.#pieces = new Pieces(options.ports.timers);
+    this.replayed = new ReplayedCalls(options, this.#pieces);
   }
 
   onRequest(call: Call, request: CloudRequest, reply: Reply, askedAt = 0): void {
@@ -170,6 +175,10 @@ export class CloudApi {
     const { space, writeBudget } = call.local;
     const refused = writeBudget?.take(request);
     if (refused !== undefined) reply(doneOr(refused));
+    else if (call.recorded !== undefined)
+      this.replayed.onRequest(call, request, reply, (then) =>
+        this.#serve(call, request, then, line),
+      );
     else {
       this.#accept(
         call,
@@ -231,8 +240,14 @@ export class CloudApi {
     { path: node, isTraced }: { readonly path: string; readonly isTraced: boolean },
     session: Session,
     keys: Key[],
-    then: (result: GetResult) => void,
+    then: (result: ArgumentsRead) => void,
   ): void {
+    if (local.start.isReplay) {
+      this.replayed.readArguments(local, node, session, keys, (recorded) =>
+        then({ session, found: [], recorded }),
+      );
+      return;
+    }
     const message: MessageOf<'cache.get'> = {
       type: 'cache.get',
       request: this.#nextCacheRequest(),
@@ -269,12 +284,13 @@ export class CloudApi {
   /** Passes on the values that {@link readArguments} has found. `then` may run before this returns. */
   withArgumentValues(
     local: LocalAttempt,
-    { session, found }: GetResult,
+    { session, found, recorded }: ArgumentsRead,
     keys: readonly Key[],
     then: (values: Values) => void,
   ): void {
     const reader = { local, isWaiting: () => !local.isCancelled, take: then };
-    this.#withValues(found, (some) => this.#valuesFor(session, keys, some), reader);
+    if (recorded !== undefined) then(recorded);
+    else this.#withValues(found, (some) => this.#valuesFor(session, keys, some), reader);
   }
 
   /** The cache's decoded forms of values that were just read, each from the key at its index. */
@@ -530,7 +546,7 @@ export class CloudApi {
         );
         break;
       case 'resumeUrl':
-        this.#options.outbound.resumeUrl(call, request.node, reply);
+        this.#options.outbound.resumeUrl(call, request.node, reply, call.recorded && this.replayed);
         break;
       case 'chunk':
         (call.stream ??= this.#streamOf(call)).onChunk(request.chunk, reply);
@@ -567,7 +583,8 @@ export class CloudApi {
 
   #streamOf(call: Call): CallStream {
     return new CallStream(call, {
-      ask: (ask, then) => this.#options.outbound.askCaller(call, ask, then),
+      ask: (ask, then) =>
+        (call.recorded ? this.replayed : this.#options.outbound).askCaller(call, ask, then),
       flush: (reply) => this.#afterPuts(call, { type: 'flush' }, reply),
       commit: (reply) => this.#accept(call, { type: 'commit', isForResponse: true }, reply),
       nowUs: () => this.#options.ports.clock.nowUs(),
@@ -655,7 +672,7 @@ export class CloudApi {
             after,
             limit,
             count: keys.length,
-            keys: keys.slice(0, LISTED_KEYS_TRACED_MAX),
+            keys: [...keys],
             durationUs: ports.clock.nowUs() - beganUs,
             line,
           });
@@ -700,7 +717,6 @@ export class CloudApi {
         : refuse(reply);
     const repeated = call.local.locksReads ? keys.filter((key) => isReread(call.session, key)) : [];
     for (const key of repeated) call.rereads?.keys.add(key);
-    call.readGroup += 1;
     this.#sendRead(
       call,
       keys,

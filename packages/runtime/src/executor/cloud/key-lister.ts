@@ -38,9 +38,6 @@ export interface Listing extends KeyRange {
   readonly writes: Session['writes'];
 }
 
-/** How many keys of a list or a query appear in its event. */
-export const LISTED_KEYS_TRACED_MAX = 10;
-
 export const UNANSWERED: Failure = {
   type: 'unavailable',
   detail: `Storage did not list its keys within ${ENGINE_STORE_TIMEOUT_MS} ms. Try again.`,

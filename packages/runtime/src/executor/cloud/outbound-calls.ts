@@ -307,8 +307,16 @@ export class OutboundCalls {
     this.#signatures.clear();
   }
 
-  /** @param node a wait node in the DAG that contains the call */
-  resumeUrl(call: Call, node: string, reply: Fetch['reply']): void {
+  /**
+   * @param node a wait node in the DAG that contains the call
+   * @param replay gives the link of the recorded run instead
+   */
+  resumeUrl(
+    call: Call,
+    node: string,
+    reply: Fetch['reply'],
+    replay?: { readonly link: (call: Call, path: string, reply: Fetch['reply']) => void },
+  ): void {
     const { start } = call.local;
     const { prefix, nodes } = call.nesting?.scope ?? { prefix: '', nodes: start.nodes };
     if (!isWaitPath({ nodes }, node, (name) => start.subDags?.get(name))) {
@@ -317,6 +325,10 @@ export class OutboundCalls {
         status: 'threw',
         error: { name: 'Error', message, stack: '', code: 'unknown-node' },
       });
+      return;
+    }
+    if (replay !== undefined) {
+      replay.link(call, prefix + node, reply);
       return;
     }
     this.#ask(call, { type: 'link', path: prefix + node }, (answer) => {

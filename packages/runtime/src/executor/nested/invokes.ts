@@ -23,6 +23,7 @@ import { awaited, type Call, type Callings, OUTERMOST } from '../attempt/local-a
 import { type RunStep, Steps } from './frame.ts';
 import type { Invoked } from './scheduler-requests.ts';
 import { Starts, type StartsOptions } from './starts.ts';
+import { deferredOf } from '../attempt/deferred-request.ts';
 
 type Request = Extract<CloudRequest, { type: 'invoke' }>;
 type Reply = (reply: CloudReply) => void;
@@ -104,7 +105,11 @@ export class Invokes implements Callings {
   }
 
   defer(request: Parameters<Callings['defer']>[0], reply: Reply): void {
-    const answer = this.#awaited(reply);
+    const answer = this.#awaited((given) => {
+      if (given.status === 'done' || given.status === 'values')
+        this.#call.traceBudget?.deferred(deferredOf(request));
+      reply(given);
+    });
     this.#starts ??= new Starts(this.#options, this.#call);
     if (request.type !== 'start') {
       this.#starts.signal(request, (failure) =>

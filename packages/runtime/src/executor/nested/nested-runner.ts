@@ -352,6 +352,7 @@ export class NestedRunner {
     // scheduler counts each item before it begins.
     const sharesEntries =
       local.attempt === 1 &&
+      local.start.isReplay === undefined &&
       node.function !== undefined &&
       node.retry === undefined &&
       ahead.size === 0 &&
@@ -420,22 +421,32 @@ export class NestedRunner {
     const { frame, id } = step;
     const steps = new Steps();
     const portOf = (name: string): Parameter => ({ name, required: false });
+    const end = (ended: CallOutcome, session: Session): void => {
+      const outcome = steps.isAborted ? STOPPED : judged(node, step, ended);
+      if (outcome.status !== 'pending') outer.start();
+      outer.end({ outcome, session });
+    };
     this.#withValueOf(step, portOf('question'), outer, outer.before, (question, asked) =>
       this.#withValueOf(step, portOf('until'), outer, asked, (until, session) => {
-        const outcome = steps.isAborted
-          ? STOPPED
-          : judged(
-              step,
-              openWait(
-                frame,
-                id,
-                node.wait,
-                { question, until },
-                latestMsOf(this.#options.ports.clock),
-              ),
-            );
-        if (outcome.status !== 'pending') outer.start();
-        outer.end({ outcome, session });
+        const { ports, cloud } = this.#options;
+        if (frame.local.start.isReplay) {
+          const terms = JSON.stringify([node.wait, question, until]);
+          cloud.replayed.ask(
+            frame.local,
+            id.path,
+            session,
+            { type: 'wait', terms },
+            (answer, after) => {
+              if (answer.status !== 'waited') return;
+              const { value, isTimedOut } = answer;
+              end({ status: 'returned', value, ...(isTimedOut && { isTimedOut }) }, after);
+            },
+          );
+        } else
+          end(
+            openWait(frame, id, node.wait, { question, until }, latestMsOf(ports.clock)),
+            session,
+          );
       }),
     );
     return steps.abort;

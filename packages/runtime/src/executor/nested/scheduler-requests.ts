@@ -23,6 +23,7 @@ import type { MessageOf } from '../../protocol/role-message.ts';
 import type { LoadedParts } from '../../protocol/values/item-results.ts';
 import type { Callees, Definitions } from '../attempt/callees.ts';
 import type { Call, LocalAttempt } from '../attempt/local-attempt.ts';
+import type { ReplayAnswer, ReplayAsk } from '../../protocol/values/replay.ts';
 
 /** A function or DAG that `cloud.invoke` runs like a node. */
 export interface Invoked {
@@ -37,6 +38,7 @@ type Reply = MessageOf<
   | 'executor.parts-loaded'
   | 'executor.sent-list'
   | 'executor.noted'
+  | 'executor.replayed'
 >;
 type Request = MessageOf<
   'scheduler.resolve' | 'scheduler.count-call' | 'scheduler.check-start' | 'scheduler.outbound'
@@ -192,6 +194,18 @@ export class SchedulerRequests {
     this.#send(local, { type: 'scheduler.outbound', ...this.#fieldsOf(local, call), ask }, then);
   }
 
+  askReplay(
+    local: LocalAttempt,
+    path: string,
+    ask: ReplayAsk,
+    then: (answer: ReplayAnswer) => void,
+  ): void {
+    const fields = this.#fieldsOf(local, { path });
+    this.#send(local, { type: 'scheduler.outbound', ...fields, ask }, (reply) => {
+      if (reply.type === 'executor.replayed') then(reply.answer);
+    });
+  }
+
   #ask(
     local: LocalAttempt,
     caller: CallId,
@@ -223,7 +237,7 @@ export class SchedulerRequests {
     });
   }
 
-  #fieldsOf({ invocation, attempt }: LocalAttempt, { path }: CallId) {
+  #fieldsOf({ invocation, attempt }: LocalAttempt, { path }: Pick<CallId, 'path'>) {
     const from = executorAddress(this.#options.executor);
     return { request: this.#requests.nextNumber(), from, invocation, attempt, node: path };
   }

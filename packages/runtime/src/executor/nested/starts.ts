@@ -59,7 +59,9 @@ export class Starts {
     this.#counts.set(name, count + 1);
     // The id excludes the attempt and the retry, so that a start that was flushed is not made twice. It
     // includes the segment, since a sub-DAG that is retried after its wait makes its calls again.
-    const id = noteIdOf(`${local.invocation} ${path} ${name} ${count}`);
+    const id = noteIdOf(
+      `${call.recorded?.invocation ?? local.invocation} ${path} ${name} ${count}`,
+    );
     const check = (): void =>
       requests.parametersOf(local, call, name, (parameters) => {
         if (!this.#isAborted)

@@ -17,7 +17,7 @@ import { dependencies } from './capsule.ts';
 
 const headers = z.array(z.tuple([z.string(), z.string()]));
 
-const fetchRequest = z.object({
+export const fetchRequest = z.object({
   method: z.string(),
   url: z.string(),
   headers,

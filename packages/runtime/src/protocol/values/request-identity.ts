@@ -2,6 +2,7 @@
  * Message schemas for idempotent requests and for the answer of an invocation.
  */
 import * as z from 'zod';
+import { invokedVersions } from '../../schemas/invoked-versions.ts';
 import { allLevels } from '@stormglass/core';
 import { failure } from './failure.ts';
 import { givenOutcomes } from './given.ts';
@@ -29,6 +30,10 @@ export const invocationAnswer = z.object({
   failure: failure.optional(),
   /** The workers on which any attempt was placed. */
   workers: z.array(z.string()).readonly().optional(),
+  /** What `cloud.invoke` has called, with the functions and sub-DAGs of an invoked DAG. */
+  invoked: invokedVersions.optional(),
+  /** A call of a traced run has drawn from the run's seed. */
+  usedSeed: z.boolean().optional(),
   /** The run has not ended: it is suspended, and `results` is empty. */
   checkpoint: givenOutcomes.optional(),
   /**

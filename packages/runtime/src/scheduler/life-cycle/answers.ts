@@ -37,6 +37,7 @@ import { NO_KEYED_REQUESTS } from '../../protocol/values/keyed-requests.ts';
 import { keptRequestLog, withSegmentRequests } from '../../protocol/values/request-log.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import { lostWorkIn } from '../../protocol/values/receipts.ts';
+import { invokedVersionsOf } from '../registry/plan.ts';
 
 export interface AnswersOptions {
   readonly ports: Ports;
@@ -196,7 +197,8 @@ export class Answers {
   #receiptsOf(invocation: Invocation, committed: Session | undefined): string[] | undefined {
     const { receipts } = committed ?? {};
     const hasLostWork = receipts !== undefined && lostWorkIn(receipts.keys()).length > 0;
-    return hasLostWork || judgeTermsOf(invocation) ? [...(receipts?.keys() ?? [])] : undefined;
+    const isNeeded = hasLostWork || judgeTermsOf(invocation) || invocation.request.replay;
+    return isNeeded ? [...(receipts?.keys() ?? [])] : undefined;
   }
 
   #answerOf(
@@ -228,6 +230,8 @@ export class Answers {
       ...(commit && { commit: { id: commit.id, number: commit.number + 1 } }),
       ...(request.tryNumber !== undefined && { tryNumber: request.tryNumber }),
       ...(receipts && { receipts }),
+      ...(invocation.usedSeed && { usedSeed: true }),
+      ...(invocation.plan.invoked && { invoked: invokedVersionsOf(invocation.plan) }),
       sessionToken,
       failure,
       workers,

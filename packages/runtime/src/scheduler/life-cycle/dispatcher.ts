@@ -7,6 +7,7 @@ import {
   type ExecutorId,
   type FunctionDefinition,
   levelTraits,
+  localName,
   must,
   type Schedule,
   type Session,
@@ -29,6 +30,7 @@ import type { Fleet } from '../workers/fleet.ts';
 import { sendersInOrder } from '../state/external-effects.ts';
 import { addClocks } from '../../protocol/values/clock-readings.ts';
 import type { LockWait } from '../commit/lock-advice.ts';
+import type { ReplayedSettings } from '../../protocol/values/replay.ts';
 
 export interface DispatcherOptions {
   readonly ports: Ports;
@@ -44,6 +46,24 @@ interface Beginning extends Pick<
   readonly pinned?: Session;
 }
 
+/** The field `settings` of `invocation.started`. */
+function settingsField(
+  { on4xx, on5xx, failsOn4xx, store, timeoutMs, isOfEndpoint, stream }: Invocation['request'],
+  isInSequence: boolean,
+): { readonly settings: string } | undefined {
+  if (
+    !isInSequence &&
+    (on4xx ?? on5xx ?? store ?? timeoutMs ?? isOfEndpoint ?? stream) === undefined
+  )
+    return undefined;
+  const settings: ReplayedSettings = {
+    ...{ on4xx, on5xx, failsOn4xx, timeoutMs, isOfEndpoint, stream },
+    store: store && localName(store),
+    isSequential: isInSequence || undefined,
+  };
+  return { settings: JSON.stringify(settings) };
+}
+
 export class Dispatcher {
   readonly #options: DispatcherOptions;
 
@@ -53,7 +73,7 @@ export class Dispatcher {
 
   /** Emits `invocation.started`. */
   announce(
-    { id, plan, request, level, attempt }: Invocation,
+    { id, plan, request, level, attempt, contention }: Invocation,
     { schedule: places }: Placement,
     lock: LockWait,
   ): void {
@@ -78,6 +98,7 @@ export class Dispatcher {
       heardFrom: attempt.restart?.heardFrom,
       ...(lock && { lock }),
       ...(request.traceparent !== undefined && { traceparent: request.traceparent }),
+      ...settingsField(request, isSequential(contention)),
     });
   }
 
@@ -139,7 +160,7 @@ export class Dispatcher {
         sessionToken: isPlain ? request.sessionToken : longTokenOf(invocation),
         timeoutMs,
         sliceMs,
-        isSequential: isSequential(invocation.contention) ? true : undefined,
+        isSequential: isSequential(invocation.contention) ? true : request.replay?.isSequential,
         ...(isSequential(invocation.contention) &&
           invocation.externalEffects.senders && {
             senders: sendersInOrder(invocation.externalEffects),
@@ -153,6 +174,7 @@ export class Dispatcher {
         ...(invocation.hasMadeCalls && { repeatsCalls: true }),
         store: request.store,
         isDryRun: request.isDryRun,
+        ...(request.replay && { isReplay: true }),
         ...(request.hold && { holds: request.hold.send === undefined ? 'all' : 'all-but-one' }),
         keepsResults: request.keepsResults,
         isTokenBinding: request.isTokenBinding,

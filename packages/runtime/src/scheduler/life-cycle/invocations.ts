@@ -679,8 +679,13 @@ export class Invocations {
     else if (way.type === 'together')
       rendezvous.arrive(way.others, () => commits.take(invocation, session));
     else if (way.type === 'drop') this.#drop(invocation, session);
-    else
-      commits.whenCommitted(invocation, session, () => this.#endUncommitted(invocation, session));
+    else {
+      // The receipts of a replay say which of its steps have not been dropped.
+      const standing = invocation.request.replay && session;
+      commits.whenCommitted(invocation, session, () =>
+        this.#endUncommitted(invocation, session, standing),
+      );
+    }
   }
 
   #reject(invocation: Invocation, verdict: Verdict, session: Session): void {
@@ -705,6 +710,11 @@ export class Invocations {
     invocation.attempt.stoppedBy = message.node;
     const { reason, participants } = message;
     this.#restart(invocation, { cause: 'loss', reason, participants });
+  }
+
+  onDrawn(id: InvocationId): void {
+    const invocation = this.#inFlight.get(id);
+    if (invocation !== undefined) invocation.usedSeed = true;
   }
 
   onResponseTaken(message: MessageOf<'scheduler.outbound-taken'>): void {

@@ -33,6 +33,7 @@ import { type RunLimits, runLimitsOf } from '../../limits.ts';
 import type { MessageOf } from '../../protocol/role-message.ts';
 import type { BroughtDefinitions } from '../../protocol/values/dag.ts';
 import { functionsIn, type SubDag } from '../../protocol/values/sub-dag.ts';
+import type { InvokedVersion } from '../../schemas/invoked-versions.ts';
 import { type Registries, type RegistryLookup, withBrought } from './registry.ts';
 import { timeNeeded } from './time-needed.ts';
 
@@ -44,6 +45,8 @@ export interface Plan {
   /** The target's name in events: the DAG's name, or `function:<name>`. */
   readonly label: string;
   readonly definitions: ReadonlyMap<FunctionName, FunctionDefinition>;
+  /** The versions of the target and of everything that its nodes call. */
+  readonly contents: readonly InvokedVersion[];
   /** The definitions' ids, which are unique over all spaces. */
   readonly versionIds: readonly string[];
   /** The total artifact size of a limited space's functions, which reduces the room for its keys. */
@@ -158,7 +161,7 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
     (name) => registry.dag(name),
   );
   if (!planned.ok) return planned;
-  const { definitions, subDags } = contentsOf(planned.value, space);
+  const { definitions, subDags, dags } = contentsOf(planned.value, space);
   const versions = new Map([...definitions].map(([name, { version }]) => [name, version]));
   const order = topologicalOrder(dag);
   const withoutCloud = dag.nodes.flatMap(({ id, function: name }) =>
@@ -185,6 +188,10 @@ export function makePlan(target: Target, registry: RegistryLookup, space?: Space
     dag,
     label,
     definitions,
+    contents: [
+      ...('dag' in target ? [dag, ...dags] : []).map((one) => referenceTo('dag', one)),
+      ...Array.from(definitions.values(), (one) => referenceTo('function', one)),
+    ],
     versionIds,
     artifactBytes,
     needs: needsOf(order, { definitions, start }),
@@ -232,6 +239,7 @@ function pythonIn(definitions: readonly FunctionDefinition[]): Plan['python'] {
 function contentsOf(plan: DagPlan, space: SpaceId | undefined) {
   const definitions = new Map<FunctionName, FunctionDefinition>();
   const subDags = new Map<DagName, SubDag>();
+  const dags = new Set<Dag>();
   const plans = new Set([plan]);
   for (const inner of plans) {
     for (const { definition, subDag, parameters } of inner.values()) {
@@ -239,12 +247,27 @@ function contentsOf(plan: DagPlan, space: SpaceId | undefined) {
       else if (subDag !== undefined) {
         const { name, nodes, edges, consistency } = subDag.dag;
         subDags.set(name, { nodes, edges, parameters, consistency });
+        dags.add(subDag.dag);
         plans.add(subDag.plan);
       }
     }
   }
-  return { definitions, subDags: subDags.size === 0 ? undefined : subDags };
+  return { definitions, dags, subDags: subDags.size === 0 ? undefined : subDags };
 }
+
+const referenceTo = (
+  kind: InvokedVersion['kind'],
+  {
+    id,
+    name,
+    version,
+    savedVersion = version,
+  }: Pick<FunctionDefinition, 'id' | 'name' | 'version' | 'savedVersion'>,
+): InvokedVersion => ({ kind, id: id ?? name, name, version: Math.max(0, savedVersion) });
+
+/** Everything that the run has called through `cloud.invoke`. A name may come twice. */
+export const invokedVersionsOf = ({ invoked }: Plan): readonly InvokedVersion[] | undefined =>
+  invoked && [...invoked.values()].flatMap(({ contents }) => contents);
 
 /** The definitions of the functions that a node may call. */
 export const definitionsIn = (

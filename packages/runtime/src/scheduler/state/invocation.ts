@@ -40,6 +40,8 @@ export interface Invocation extends InvocationTerms {
   readonly isolation: Isolation;
   readonly contention: Contention;
   readonly externalEffects: ExternalEffects;
+  /** A call has drawn from the run's seed. Only known for a traced run. */
+  usedSeed?: true;
   /** The workers on which any attempt was placed. */
   readonly workers: readonly WorkerId[];
   /** Keys that earlier attempts read in conflicting versions. */

@@ -2,6 +2,7 @@
  * The record of a request with an idempotency key and its answer. A retry is answered from this record.
  */
 import * as z from 'zod';
+import { invokedVersions } from '../../schemas/invoked-versions.ts';
 import type { Failure, ThrownError } from '@stormglass/core';
 import { migrateMark } from '@stormglass/migrations';
 import type { FieldsOf } from '../../schemas/fields-of.ts';
@@ -58,6 +59,8 @@ export const storedAnswer = z.object({
   sessionToken: z.string(),
   failure: failure.optional(),
   workers: z.array(z.string()).readonly().optional(),
+  invoked: invokedVersions.optional(),
+  usedSeed: z.boolean().optional(),
   checkpoint: storedOutcomes.optional(),
   lostValidations: z.number().optional(),
   isVoid: z.boolean().optional(),

@@ -5,7 +5,7 @@ import { Ending } from '../../../base/caches-and-store/Floors.tsx';
 import { bytesText, countText } from '../../../base/text/format-amount.ts';
 import { levelWords } from '../../../base/text/levels.ts';
 import type { Moves } from '../../../inspect/step/moves.ts';
-import { NodesAtStep } from '../../../inspect/step/NodesAtStep.tsx';
+import { NodesAtStep, useGraphOfRun } from '../../../inspect/step/NodesAtStep.tsx';
 import type { Comparison } from '../compare/comparison.ts';
 import { mapBoth } from '../compare/differences.ts';
 import { paneContents } from '../compare/pane-content.ts';
@@ -65,6 +65,7 @@ export function Pictures({
     hasDigits: result === play,
     onTake,
   });
+  const drawn = useGraphOfRun(dag, scene);
   // Two levels show the rule of the chosen one.
   if (comparison === undefined || other === undefined || rule.isOpen) {
     const { timeline, head } = shown.ruledScene ?? leadScene ?? scene;
@@ -77,10 +78,10 @@ export function Pictures({
         form={isLow && !isNarrow ? 'strips' : 'wide'}
         isSmall={isNarrow}
         graph={
-          dag.nodes.length > 1 ? (
+          drawn.nodes.length > 1 ? (
             <NodesAtStep
               key={run}
-              dag={dag}
+              dag={drawn}
               lead={lead}
               scene={scene}
               moves={moves}
