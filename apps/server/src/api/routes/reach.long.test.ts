@@ -123,8 +123,7 @@ test('untraced, truncated and forgotten runs are gaps', async () => {
   const { ok, run, define, put, settled } = await startServerWithPast();
   await define({
     look: "(cloud) => cloud.get('rate')",
-    flood:
-      "async (cloud) => { for (const prefix of 'ab') await cloud.get(Array.from({ length: 6000 }, (_, at) => prefix + at)); }",
+    flood: "async (cloud) => { for (let at = 0; at <= 10000; at += 1) await cloud.get('k'); }",
   });
   await run('functions/look', {}, { trace: 'off' });
   const reasons = async () => (await ok('GET', '/reach?key=rate')).gaps.map(({ reason }) => reason);
