@@ -421,7 +421,7 @@ export class LocalAttempt {
    * not understand the requests for that.
    */
   get locksReads(): boolean {
-    return this.start.locksReads === true;
+    return this.start.locksReads === true && this.start.isReplay !== true;
   }
 
   /** The cancel functions for the timers and requests of nested calls. */

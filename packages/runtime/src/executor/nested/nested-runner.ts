@@ -422,7 +422,7 @@ export class NestedRunner {
     const steps = new Steps();
     const portOf = (name: string): Parameter => ({ name, required: false });
     const end = (ended: CallOutcome, session: Session): void => {
-      const outcome = steps.isAborted ? STOPPED : judged(node, step, ended);
+      const outcome = steps.isAborted ? STOPPED : judged(step, ended);
       if (outcome.status !== 'pending') outer.start();
       outer.end({ outcome, session });
     };
