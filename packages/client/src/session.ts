@@ -9,7 +9,7 @@ import type { ApiResult, Client, IdempotentOptions } from './http/client.ts';
 import { invokeDag, invokeFunction } from './routes/invocations.ts';
 
 export interface SessionOptions {
-  /** The level of every invocation in the session. Defaults to `causal`. */
+  /** The level of every invocation in the session. By default, that of each function or DAG. */
   readonly consistency?: InvocationResult['consistency'];
   /** The {@link Session.token} of a session to continue. */
   readonly token?: string | undefined;
@@ -27,7 +27,7 @@ export class Session {
   readonly #inTurn = oneAtATime();
   #fields: SessionFields;
 
-  constructor(client: Client, { consistency = 'causal', token }: SessionOptions = {}) {
+  constructor(client: Client, { consistency, token }: SessionOptions = {}) {
     this.#client = client;
     this.#fields = { consistency, session: token };
   }

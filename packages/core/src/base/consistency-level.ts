@@ -18,7 +18,7 @@ export const allLevels = [...consistencyLevels, 'serializable'] as const;
 export type ConsistencyLevel = (typeof allLevels)[number];
 
 /** The level of a run that is not given one by its request, trigger, DAG or functions. */
-export const DEFAULT_LEVEL: ConsistencyLevel = 'lww';
+export const DEFAULT_LEVEL: ConsistencyLevel = 'serializable';
 
 interface LevelTraits {
   /** The session records the version of each key that it reads. */

@@ -17,6 +17,7 @@ import {
 } from '../../base/blocks/preview.ts';
 import { stayingOf } from './shown-item.ts';
 import { isWrite } from './example-keys.ts';
+import { levelOf } from '../../base/document/document.ts';
 
 export interface ExampleWords {
   /** Such as `This example`. */
@@ -100,7 +101,7 @@ const failuresAmong = (box: string, items: CardPreview['items'] = []) =>
 /** The example also tells of two keys that are drawn differently, and turn out to be one. */
 function mayLoseUpdate({ document }: Sketch, operations: readonly PreviewOperation[]): boolean {
   const read = new Set<string>();
-  for (const operation of document.consistency === 'serializable' ? [] : operations) {
+  for (const operation of levelOf(document) === 'serializable' ? [] : operations) {
     if (operation.kind === 'get') read.add(operation.key);
     if (operation.kind === 'put' && read.has(operation.key)) return true;
   }

@@ -17,7 +17,7 @@ const WARNING = { severity: 'warning', fixes: [RUN_AT_SERIALIZABLE] } as const;
 
 /** At Serializable a run restarts if a key that it has read changes, so no card needs a check. */
 const exposedCardsOf = ({ document, drawing }: Sketch): Card[] =>
-  document.consistency === 'serializable' ? [] : [...drawing.cardById.values()];
+  levelOf(document) === 'serializable' ? [] : [...drawing.cardById.values()];
 
 /**
  * A plain *Put* of a key that a *Get* before it reads: two runs may both read it before either has put it.

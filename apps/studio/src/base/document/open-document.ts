@@ -160,14 +160,8 @@ export async function openDocument(
   persistDocument(documentStore.getState());
 }
 
-/** The weakest level at which a run never sees an effect without its cause. */
-const NEW_DOCUMENT: DagDocument = {
-  ...EMPTY_DOCUMENT,
-  consistency: 'causal',
-};
-
 /** Creates a local document, in place of all that this browser has under its name. */
-export function createDocument(name: DagName, document = NEW_DOCUMENT): DagName {
+export function createDocument(name: DagName, document = EMPTY_DOCUMENT): DagName {
   writeStored(name, { history: startHistory(document), saved: undefined });
   changeForm(name, EMPTY_FORM);
   return name;

@@ -1,0 +1,171 @@
+// Ordinary programs that state no level, beside other runs. A service whose answers the test holds back orders them.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { makeTestApp } from '../../testkit/test-app.ts';
+import { endpointsOf } from '../../testkit/test-endpoints.ts';
+
+const many = (length: number, one) => Promise.all(Array.from({ length }, (_, at) => one(at)));
+
+async function start() {
+  const server = await makeTestApp();
+  onTestFinished(() => server.app.close());
+  const received: string[] = [];
+  const held: (() => void)[] = [];
+  const answer = async (request, response) => {
+    received.push(await text(request));
+    if (request.url.startsWith('/held')) held.push(() => response.end());
+    else response.end();
+  };
+  const service = createServer((...both) => void answer(...both)).listen(0, '127.0.0.1');
+  await once(service, 'listening');
+  onTestFinished(() => service.close().closeAllConnections());
+  const host = `127.0.0.1:${service.address().port}`;
+  const { put, serve } = endpointsOf(server.send);
+  await put('/outbound-hosts', { hosts: [host] });
+  const withHost = (code: string) => code.replaceAll('SERVICE', `http://${host}`);
+  const define = (name: string, code: string, more = {}) =>
+    put(`/functions/${name}`, { source: `export default ${withHost(code)}`, ...more });
+  const run = async (name: string, values = {}) =>
+    (await server.send('POST', `/api/v1/functions/${name}/invocations`, { arguments: values })).json();
+  await define('set', 'async (values, cloud) => { for (const key in values) await cloud.put(key, values[key]); }');
+  return {
+    ...{ define, run, received, put },
+    serve: (name: string, code: string, http = {}) => serve(name, withHost(code), http),
+    set: (values: object) => run('set', { values }),
+    valueOf: async (key: string) => (await server.send('GET', `/api/v1/keys/${key}`)).json().value,
+    whenHeld: (count = 1) => vi.waitFor(() => expect(held).toHaveLength(count), { timeout: 20_000 }),
+    release: () => held.splice(0).forEach((end) => end()),
+  };
+}
+
+test('every concurrent increment counts', async () => {
+  const app = await start();
+  await app.define('add', "async (cloud) => cloud.put('n', ((await cloud.get('n')) ?? 0) + 1)");
+  await many(40, () => app.run('add'));
+  expect(await app.valueOf('n')).toBe(40);
+});
+
+test.each([
+  ['a key', "cloud.get('a')", 1],
+  ['a range', "cloud.count({ prefix: 'a' })", 1],
+])('a slow reader of %s that has changed needs one attempt', async (_, read, result) => {
+  const app = await start();
+  await app.define('read', `async (cloud) => { const found = await ${read}; await fetch('SERVICE/held'); return found; }`);
+  await app.set({ a: 1 });
+  const reading = app.run('read');
+  await app.whenHeld();
+  expect(await app.set({ a: 2, another: 1 })).toMatchObject({ attempts: 1 });
+  app.release();
+  expect(await reading).toMatchObject({ attempts: 1, result });
+});
+
+test('a reader whose versions were never current together restarts', async () => {
+  const app = await start();
+  await app.define('both', "async (cloud) => [await cloud.get('a'), (await fetch('SERVICE/held')).ok, await cloud.get('b')]");
+  await app.set({ a: 1, b: 1 });
+  const reading = app.run('both');
+  await app.whenHeld();
+  await app.set({ a: 2 });
+  await app.set({ b: 2 });
+  app.release();
+  expect(await reading).toMatchObject({ attempts: 2, result: [2, true, 2] });
+});
+
+test('runs that post the time and then update one key send one request each', async () => {
+  const app = await start();
+  await app.define(
+    'post',
+    `async (cloud) => {
+      await fetch('SERVICE/held', { method: 'POST', body: [Date.now(), Math.random(), crypto.randomUUID()].join() });
+      await cloud.put('n', ((await cloud.get('n')) ?? 0) + 1);
+    }`,
+  );
+  const running = many(6, () => app.run('post'));
+  await app.whenHeld(6);
+  app.release();
+  expect((await running).some(({ attempts }) => attempts > 1)).toBe(true);
+  expect([app.received.length, await app.valueOf('n')]).toEqual([6, 6]);
+});
+
+test.each([
+  ['that its code cannot write', "cloud.get('setting')", "'sent:' + id"],
+  ['with the option shared', "cloud.get('setting', { shared: true })", 'String(id)'],
+])('runs that read a key %s overlap at a service', async (_, read, key) => {
+  const app = await start();
+  await app.define(
+    'notify',
+    `async (id, cloud) => { await ${read}; await fetch('SERVICE/held', { method: 'POST' }); await cloud.put(${key}, 1); }`,
+  );
+  const running = many(4, (id) => app.run('notify', { id }));
+  await app.whenHeld(4);
+  app.release();
+  expect((await running).map(({ attempts }) => attempts)).toEqual([1, 1, 1, 1]);
+});
+
+test('a write of a key that was read as shared throws', async () => {
+  const app = await start();
+  await app.define('lie', "async (cloud) => { await cloud.get('a', { shared: true }); await cloud.put('a', 1); }");
+  expect((await app.run('lie')).detail).toContain('with the option shared');
+});
+
+test('a PUT waits for the run that has locked its key, and replaces its write', async () => {
+  const app = await start();
+  await app.define('pay', "async (cloud) => { await cloud.get('a'); await fetch('SERVICE/held', { method: 'POST' }); await cloud.put('a', 'run'); }");
+  await app.define('all', "(cloud) => cloud.siblings('a')");
+  const paying = app.run('pay');
+  await app.whenHeld();
+  const putting = app.put('/keys/a', { value: 'PUT' });
+  await app.set({ other: 1 });
+  app.release();
+  expect(await paying).toMatchObject({ attempts: 1 });
+  await putting;
+  expect((await app.run('all')).result).toEqual(['PUT']);
+});
+
+test.each([
+  ['a key', "cloud.get('flag')"],
+  ['a range', "cloud.count({ prefix: 'flag' })"],
+])('a loop that polls %s ends when it changes', async (_, read) => {
+  const app = await start();
+  for (const [name, first] of [['poll', ''], ['pollAfterCommit', 'await cloud.commit();']]) {
+    await app.define(
+      name,
+      `async (cloud) => { ${first} while (!(await ${read.replace('flag', name)})) { await fetch('SERVICE/'); await cloud.sleep(5); } return 'seen'; }`,
+    );
+    app.received.length = 0;
+    const polling = app.run(name);
+    await vi.waitFor(() => expect(app.received).not.toEqual([]), { timeout: 20_000 });
+    await app.set({ [name + (name === 'poll' && read.includes('count') ? ':1' : '')]: true });
+    expect(await polling).toMatchObject({ result: 'seen' });
+  }
+});
+
+test('each chunk of a stream that writes nothing sees the latest commit', async () => {
+  const app = await start();
+  const code = `async function* (cloud) {
+    yield await cloud.get(['a', 'b']);
+    await fetch('SERVICE/held');
+    yield await cloud.get(['a', 'b']);
+  }`;
+  const base = await app.serve('ticker', code, { stream: true });
+  await app.set({ a: 1, b: 1 });
+  const response = await fetch(`${base}/ticker`);
+  await app.whenHeld();
+  expect(await app.set({ a: 2, b: 2 })).toMatchObject({ attempts: 1 });
+  app.release();
+  expect(await response.text()).toMatch(/\[1,1\].*\[2,2\].*event: end/su);
+});
+
+test('a response does not wait for waitUntil', async () => {
+  const app = await start();
+  const code = `{ async fetch(request, env, context) {
+    context.waitUntil(fetch('SERVICE/held'));
+    return new Response('early');
+  } }`;
+  const base = await app.serve('early', code);
+  expect(await (await fetch(`${base}/early`)).text()).toBe('early');
+  await app.whenHeld();
+  app.release();
+});
