@@ -3,6 +3,7 @@
  */
 import {
   checkBlockForm,
+  type DagEdge,
   type DagNode,
   type Failure,
   type FunctionDefinition,
@@ -37,9 +38,19 @@ export const parametersOf = (callees: Callees, node: DagNode): FunctionDefinitio
   return (node.dag === undefined ? WAIT_SIGNATURE : subDagOf(callees, node.dag)).parameters;
 };
 
-export const signaturesIn = (callees: Callees) => (node: DagNode) => ({
-  parameters: parametersOf(callees, node),
-});
+/**
+ * An executor has only the callees of its own nodes. Another node is taken to need every value that an edge
+ * brings it, which rules runs out, and so never makes a disagreement up.
+ */
+export const signaturesIn = (callees: Callees, edges: readonly DagEdge[]) => (node: DagNode) => {
+  const isHere =
+    node.function === undefined
+      ? node.dag === undefined || callees.subDags?.has(node.dag) === true
+      : callees.functions.has(node.function);
+  const needed = ({ to, parameter: name }: DagEdge) =>
+    to === node.id && name !== undefined ? { name, required: true } : [];
+  return { parameters: isHere ? parametersOf(callees, node) : edges.flatMap(needed) };
+};
 
 /** The failure of a `cloud.invoke` or `cloud.start` whose values do not fit the parameters. */
 export function argumentErrorOf(

@@ -542,7 +542,7 @@ export class LocalAttempt {
     );
     const failure =
       decision.kind === 'run' &&
-      disagreementOf(this.start, signaturesIn(this.callees), node, incoming);
+      disagreementOf(this.start, signaturesIn(this.callees, this.start.edges), node, incoming);
     return failure ? { ...decision, disagreement: failure } : decision;
   }
 

@@ -178,7 +178,7 @@ export class SubDagRun {
     }
     const disagreement =
       known === undefined &&
-      disagreementOf(this.#dag, signaturesIn(frame.callees), node.id, decided);
+      disagreementOf(this.#dag, signaturesIn(frame.callees, this.#dag.edges), node.id, decided);
     if (disagreement) {
       this.stop(failedCondition(id.path, disagreement));
       return;
