@@ -318,7 +318,7 @@ kept = []
 def main(cloud, waits=False):
     kept.append(cloud)
     if waits:
-        threading.Thread(target=cloud.recv).start()
+        threading.Thread(target=cloud.recv, daemon=True).start()
         return cloud.sleep(1)
     kept[0].put("a", len(kept))`,
       {
