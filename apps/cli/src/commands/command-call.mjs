@@ -108,7 +108,7 @@ only stormglass.d.ts and .stormglass/, so run it again after an upgrade. It need
   replay: {
     operands: '[NAME|ID…]',
     summary: 'find the past runs that would end differently with the current folder',
-    details: `Each run gets the values, responses, times and UUIDs that it got then. Nothing is written or sent.
+    details: `Each run gets its values, responses, times and UUIDs again. Nothing is written or sent.
 NAME is a function or a DAG, and ID a run. Without either, it takes the runs that called a changed
 definition, or any definition if none has changed.
 

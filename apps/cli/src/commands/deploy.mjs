@@ -207,7 +207,8 @@ async function readBundle({ server, options }, reader) {
  * large files that they need, and nothing else.
  *
  * @param {CommandCall} call
- * @returns {Promise<{ draft: { functions?: { name: string }[], dags?: { name: string }[] }, changed: string[] }>}
+ * @returns {Promise<{ draft: { functions?: { name: string }[], dags?: { name: string }[] }, changed:
+ * string[] }>}
  */
 export async function draftOfFolder(call) {
   const reader = new FolderReader(resolve('.'));

@@ -31,7 +31,7 @@ export const compareInvocations = (
     schema: runComparison,
   });
 
-/** What a version of a key may have influenced, or where it came from. */
+/** Finds what a version of a key may have influenced, or where it came from. */
 export function getReach(
   client: Client,
   { skip = [], ...query }: ReachQuery,

@@ -190,7 +190,7 @@ class Causes {
     return inOrder.find((at) => !isOfInput(at)) ?? inOrder[0];
   }
 
-  /** What may have influenced the call so far: what it got, and the results of its callees. */
+  /** The rows that may have influenced the call so far: its inputs, and the results of its callees. */
   #inCall(node: string): readonly number[] {
     const ofCallees = this.#results.filter((at) => {
       const path = this.#rows[at]?.node ?? '';
@@ -213,7 +213,7 @@ class Causes {
     return this.#results.filter((at) => isUpstream(this.#rows[at]?.node ?? ''));
   }
 
-  /** What decides whether a call is made, and with which input. */
+  /** The rows that decide whether a call is made, and with which input. */
   #ofCaller(row: ComparedRow): number | undefined {
     const upstream = this.#upstream(row.node);
     const wanted = new Set(valuesOf(row));
@@ -276,7 +276,9 @@ class Causes {
   }
 }
 
-/** @param exchanges whether names, UUIDs and times may be incidental. A replay gets the same ones as its run */
+/**
+ * @param exchanges whether names, UUIDs and times may be incidental. A replay gets the same ones as its run
+ */
 export function compareRuns(a: RunFacts, b: RunFacts, exchanges = true): RunComparison {
   const exchange = exchanges ? exchangeBetween(a, b) : NO_EXCHANGE;
   const pairs = align(a.facts, b.facts, exchange);

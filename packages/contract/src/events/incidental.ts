@@ -13,7 +13,9 @@ export interface Difference {
 type Side = 'a' | 'b';
 
 export interface Exchange {
-  /** Replaces what is peculiar to one run by a stand-in, which is the same for its counterpart in the other. */
+  /**
+   * Replaces what is peculiar to one run by a stand-in, which is the same for its counterpart in the other.
+   */
   readonly neutral: (side: Side, text: string) => string;
   /** Whether two times lie equally far from readings of the runs' clocks. */
   readonly isShifted: (aMs: number, bMs: number, toleranceMs: number) => boolean;

@@ -36,7 +36,9 @@ export const invocationStarted = z.object({
     .optional(),
   /** The request's header of W3C Trace Context. */
   traceparent: z.string().optional(),
-  /** The settings that a replay has to repeat, as JSON text of no public format. Absent if all are defaults. */
+  /**
+   * The settings that a replay has to repeat, as JSON text of no public format. Absent if all are defaults.
+   */
   settings: z.string().optional(),
 });
 

@@ -1,5 +1,5 @@
 /**
- * What a run got and did, call by call, in the form in which two runs are compared.
+ * A run's inputs and outputs, call by call, in the form in which two runs are compared.
  */
 import type { ComparedRow, ComparedSide } from '../http/across-runs.ts';
 import { droppedWritesOf } from './dropped-writes.ts';
@@ -16,7 +16,7 @@ export interface RunFact extends Omit<ComparedSide, 'preview'> {
   readonly cut?: string | undefined;
   /** The length of the whole value, if it is cut and the length is known. */
   readonly length?: number | undefined;
-  /** What else has to be equal, by the name under which a difference is shown, such as `$ttlMs`. */
+  /** Further values that must be equal, by the name under which a difference is shown, such as `$ttlMs`. */
   readonly extras?: Readonly<Record<string, unknown>> | undefined;
   /** For code: equal for equal code, whatever its version. By default the version decides. */
   readonly digest?: string | undefined;

@@ -9,7 +9,7 @@ import { bundleBody } from './bundles.ts';
 export const isDefinitionPath = (text: string): boolean =>
   /^(?:functions|dags)\/[\w-]+$/u.test(text);
 
-/** What one run has in a row of a comparison. */
+/** One run's side of a row of a comparison. */
 const comparedSide = z.object({
   /** The key, the function or the URL. */
   name: z.string().optional(),

@@ -91,7 +91,7 @@ const waitingState = z.object({
   isCancelled: z.boolean().optional(),
   /** The number of restarts in earlier segments: all attempts except the first of each segment. */
   restarts: z.number().optional(),
-  /** What earlier segments have called through `cloud.invoke`. */
+  /** The versions that earlier segments have called through `cloud.invoke`. */
   invoked: invokedVersions.optional(),
   /** An earlier segment has drawn from the run's seed. */
   usedSeed: z.boolean().optional(),

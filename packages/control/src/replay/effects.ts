@@ -6,7 +6,7 @@ import type { ReplayStep } from '@stormglass/runtime';
 
 type Step<Type extends ReplayStep['type']> = Extract<ReplayStep, { type: Type }>;
 
-/** What a pass knows of one call path. */
+/** The state of one call path in a pass. */
 export class CallView {
   readonly path: string;
   /** The receipts of the steps in its session. */
@@ -50,6 +50,8 @@ export interface Write extends Effect, Pick<Step<'write'>, 'key' | 'operation'> 
   readonly lifetime: Lifetime;
   /** The writes of the same key that its call saw. */
   readonly after: readonly Write[];
+  /** The number of the event of the run's corresponding write, if it made one. */
+  readonly seq: number | undefined;
 }
 
 export interface Deferred extends Effect {
@@ -75,6 +77,7 @@ export const basisOf = (writes: readonly Write[]): string =>
 
 export class Effects {
   readonly #writes = new Map<Key, Write[]>();
+  readonly #unordered: (readonly [Write, Write])[] = [];
   readonly #deferred: Deferred[] = [];
   /** The commits and waits, each with the segment that follows it. */
   readonly #barriers = new Map<string, number>();
@@ -100,16 +103,32 @@ export class Effects {
     return keys.toSorted().flatMap((key) => this.seenBy(call, key));
   }
 
+  /** Whether the call sees writes of parallel branches whose order the run does not tell. */
+  isUnorderedFor({ sees }: CallView, key: Key): boolean {
+    return this.#unordered.some((pair) => pair.every((one) => one.key === key && sees.has(one.id)));
+  }
+
+  /** The writes of parallel branches get the order that they had in the run, whichever arrives first. */
   addWrite(
     call: CallView,
     id: string,
     { key, operation, value, ttlMs, keepsExpiry }: Step<'write'>,
+    seq: number | undefined,
   ): Write {
     const lifetime = (keepsExpiry === true ? call.lifetimes.get(key) : undefined) ?? ttlMs;
     const all = this.#writes.get(key) ?? [];
     const after = operation === 'merge' ? [] : all.filter((write) => call.sees.has(write.id));
-    const write = { ...this.#effectOf(call, id), key, operation, value, lifetime, after };
-    all.push(write);
+    const write = { ...this.#effectOf(call, id), key, operation, value, lifetime, after, seq };
+    const first = all.findLastIndex((one) => call.sees.has(one.id)) + 1;
+    const next = all.findIndex(
+      (one, at) => at >= first && (one.seq ?? Infinity) > (seq ?? Infinity),
+    );
+    for (const other of all.filter((one) => !call.sees.has(one.id))) {
+      const areMerges = operation === 'merge' && other.operation === 'merge';
+      if (!areMerges && (seq === undefined || other.seq === undefined))
+        this.#unordered.push([other, write]);
+    }
+    all.splice(next < 0 ? all.length : next, 0, write);
     this.#writes.set(key, all);
     return write;
   }
@@ -136,7 +155,7 @@ export class Effects {
   }
 
   /**
-   * What the pass leaves: for each key its final writes, and what it starts, resumes and cancels.
+   * The pass's effects: each key's final writes, and its starts, resumes and cancellations.
    * @param receipts those of the final session. Absent if the last segment commits nothing
    */
   left(receipts: readonly string[] | undefined) {

@@ -1,5 +1,6 @@
 /**
- * One execution of a recorded run, as the server sees it: it answers the calls' steps, and notes what they got
+ * One execution of a recorded run, as the server sees it: it answers the calls' steps, and notes what they
+ * got
  * and did. A *control* runs the run's own code, and must do what the trace shows. Any other pass may depart
  * from the trace as long as the answers are known.
  */
@@ -45,7 +46,7 @@ const CAUSES = 'The likely cause is a module variable, random bytes, or a race b
 /** Thrown at an unsafe request that the run did not send. It ends the replay as `differs`. */
 export class NewUnsafeRequest extends Error {}
 
-/** What all passes of one run share. */
+/** The state that all passes of one run share. */
 export interface Replaying {
   readonly recording: Recording;
   readonly reads: ReplayedReads;
@@ -338,7 +339,7 @@ export class Pass implements Reader {
       this.#check(call, `puts into ${name}`, event && valueOfKeyPreview(event), value);
     // The preview of a merge is the writer's whole state.
     this.isCheckedInPart ||= operation === 'merge' && operand.add === undefined;
-    const { lifetime } = this.effects.addWrite(call, id, step);
+    const { lifetime } = this.effects.addWrite(call, id, step, event?.seq);
     const extras = typeof lifetime === 'string' ? { $expiresAt: lifetime } : { $ttlMs: lifetime };
     const known = this.isControl ? { seq: event?.seq, version: event?.version } : {};
     this.note(call, {

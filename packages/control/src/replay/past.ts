@@ -1,5 +1,5 @@
 /**
- * What a replay asks of the history, and how it gives up.
+ * A replay's questions to the history, and how it gives up.
  */
 import type { ReplayReason } from '@stormglass/contract';
 import { type EncodedValue, hasMask, type InvocationId, type Key } from '@stormglass/core';
@@ -43,7 +43,9 @@ export class CannotReplay extends Error {
 
 const MASK = /\[(?:masked|not kept|(?:secret|sealed) [\w-]+)\]/u;
 
-/** The names of the fields that hold a mask. An item has the name of its list, unless it is in a named pair. */
+/**
+ * The names of the fields that hold a mask. An item has the name of its list, unless it is in a named pair.
+ */
 export function maskedFieldsIn(json: string, name: string): readonly string[] {
   const within = (value: unknown, field: string): readonly string[] => {
     if (typeof value === 'string') return hasMask(value) ? [field] : [];

@@ -14,7 +14,7 @@ import {
 } from '@stormglass/core';
 import type { ReplayAnswer, ReplayStep } from '@stormglass/runtime';
 import { basisOf, type CallView, type Effects, type Lifetime, type Write } from './effects.ts';
-import { CannotReplay, type Past, type PastState } from './past.ts';
+import { agreement, CannotReplay, type Past, type PastState } from './past.ts';
 import type { Of, Recording, Scan } from './recording.ts';
 
 type Read = Of<'cache.read'>;
@@ -116,9 +116,11 @@ export class ReplayedReads {
       const seen = this.#seen.get(read);
       return seen !== undefined && basisOf(seen) === basisOf(own);
     };
-    if (nth !== undefined && hasSameWrites(nth)) return this.#stateOf(nth, own, wants);
     const unknown = (why: string): CannotReplay =>
       new CannotReplay('new-read', `${call.path} reads ${key}, ${why}.`);
+    if (effects.isUnorderedFor(call, key))
+      throw unknown('which parallel branches write in an unknown order');
+    if (nth !== undefined && hasSameWrites(nth)) return this.#stateOf(nth, own, wants);
     const last = own.at(-1);
     if (last !== undefined && last.operation !== 'merge') {
       const isKnown =
@@ -163,7 +165,9 @@ export class ReplayedReads {
     const hasExpired = (msOfIsoTime(expiresAt ?? '') ?? Infinity) <= this.#recording.msOf(read);
     if (siblings === 0 || hasExpired) return { values: [], lifetime: undefined, read };
     const last = own.at(-1);
-    if (rule === 'session/own-write' && last?.operation === 'put' && siblings === 1)
+    const { text: whole, cut } = valueOfKeyPreview(read);
+    const isLast = agreement(cut ?? whole, last?.value, cut !== undefined) !== 'none';
+    if (rule === 'session/own-write' && last?.operation === 'put' && siblings === 1 && isLast)
       return { ...stateOfWrite(last), expiresAt, read };
     const found = { expiresAt, lifetime: expiresAt, read };
     if (wants === 'expiry') return { ...found, values: [] };

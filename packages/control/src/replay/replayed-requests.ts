@@ -40,7 +40,7 @@ export class ReplayedRequests {
   readonly #recording: Recording;
   readonly #past: Past;
   readonly #recordOf: (request: FetchRequest) => RecordedRequest;
-  /** What the control has sent for each recorded request. */
+  /** The request that the control has sent for each recorded request. */
   readonly #identities = new Map<Fetched, string>();
 
   /** @param recordOf masks and truncates a request as the history does */

@@ -1,5 +1,6 @@
 /**
- * Replays recorded runs with a draft (docs/internals/runs.md#replays). Each run is first executed with its own
+ * Replays recorded runs with a draft (docs/internals/runs.md#replays). Each run is first executed with its
+ * own
  * code. That control must reproduce the trace, and yields the whole values with which the draft is compared.
  */
 import {
@@ -54,7 +55,7 @@ interface Played {
   readonly answer: InvocationAnswer | undefined;
 }
 
-/** What the passes of one run are started with. */
+/** The inputs of all passes of one run. */
 interface Setting extends Replaying {
   readonly seed: string | undefined;
   readonly given: GivenOutcomes;

@@ -60,7 +60,7 @@ export interface InvocationRecord {
   readonly isOnHold?: RunRecord['isOnHold'];
   /** The restarts before the last checkpoint: all attempts except the first of each segment. */
   readonly restarts?: number | undefined;
-  /** What the segments before the last checkpoint have called through `cloud.invoke`. */
+  /** The versions that earlier segments have called through `cloud.invoke`. */
   readonly invoked?: InvocationAnswer['invoked'];
   readonly times?: AcceptedInvocation['times'];
   readonly wasAwaited?: RunRecord['wasAwaited'];

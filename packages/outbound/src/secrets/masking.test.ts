@@ -10,9 +10,9 @@ const HARMLESS = [
   'actor cache caller commitsAfter endedFor error etag executor expiresAt from heardFrom id incomingEtag',
   'machine method replaces replicas sendAs storage to traceparent type unmet until why worker writer',
   // The author's definitions.
-  'dag fields file function index node parameter prompt',
+  'dag fields file function index node parameter prompt settings',
   // The names of keys, of hosts and of a list's items, which the manual says are not masked.
-  'after cursor family host key keys prefix watched',
+  'after cursor family host key keys next prefix watched',
 ].flatMap((line) => line.split(' '));
 
 /** A value for each text field of the schema, with the marked text in that field alone. */

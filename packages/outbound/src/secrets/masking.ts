@@ -92,6 +92,8 @@ const TEXT_FIELDS = new Set([
   'because',
   'idempotencyKey',
   'body',
+  'target',
+  'startAt',
 ]);
 
 const maskOf = (masked: readonly Masked[]): Mask | undefined =>

@@ -14,7 +14,7 @@ export type InvokedVersion = z.infer<typeof invokedVersion>;
 
 export const invokedVersions = z.array(invokedVersion).readonly();
 
-/** Of two versions with one name, the later one stays. */
+/** If two versions have one name, the later one stays. */
 export function joinInvoked(
   earlier: readonly InvokedVersion[] | undefined,
   later: readonly InvokedVersion[] | undefined,

@@ -302,3 +302,19 @@ test('code that names a masked field is not replayed', async () => {
     cannot('not-kept', 'pin'),
   );
 });
+
+test('the writes of parallel branches keep the order of the run', async () => {
+  const { ok, run, define, replay } = await startServerWithPast();
+  const late = "async (cloud) => { await cloud.sleep(50); await cloud.put('k', 'late'); }";
+  const early = "(cloud) => cloud.put('k', 'early')";
+  await define({ late, early, look: "(cloud) => cloud.get('k')" });
+  await ok('PUT', '/dags/race', {
+    nodes: ['late', 'early', 'look'].map((id) => ({ id, function: id })),
+    edges: ['late', 'early'].map((from) => ({ from, to: 'look' })),
+  });
+  const id = await run('dags/race', {}, { consistency: 'lww' });
+  const slow = "async (cloud) => { await cloud.sleep(200); await cloud.put('k', 'early'); }";
+  expect(await replay(id, { early: slow })).toMatchObject(SAME);
+  const twice = "async (cloud) => { await cloud.put('k', 1); await cloud.put('k', 'early'); }";
+  expect(await replay(id, { early: twice })).toMatchObject(cannot('new-read', 'unknown order'));
+});

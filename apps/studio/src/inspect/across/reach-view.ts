@@ -1,4 +1,4 @@
-/** What the page of a version's reach says and shows, from the server's answer. */
+/** The texts and rows of the page of a version's reach, from the server's answer. */
 import type { Reach, ReachQuery, ReachRow } from '@stormglass/contract';
 
 export type Group = Reach['groups'][number];

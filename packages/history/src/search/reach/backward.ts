@@ -125,7 +125,9 @@ export class BackwardSearch {
     });
   }
 
-  /** The merges whose writes the version has, newest first: one, those of its siblings, or all of a lattice. */
+  /**
+   * The merges whose writes the version has, newest first: one, those of its siblings, or all of a lattice.
+   */
   *#mergesOf({ key, etag, last, read }: Wanted): Generator<undefined, readonly Merge[]> {
     const found: Merge[] = [];
     let siblings: NonNullable<Merge['record']['values']> = [];

@@ -49,7 +49,7 @@ const replayStep = z.discriminatedUnion('type', [
     type: z.literal('write'),
     key: z.string(),
     operation: z.enum(['put', 'delete', 'merge']),
-    /** Of a merge: its operand. */
+    /** A merge has its operand here. */
     value: z.string().optional(),
     ttlMs: z.number().optional(),
     /** The put of an update keeps the expiry of the value that it has read. */
@@ -85,7 +85,7 @@ const recordedCall = z.object({
   invocation: z.string(),
   /** Its `cloud.id`. */
   address: z.string(),
-  /** What it read from the clock. */
+  /** Its readings of the clock. */
   clock: z.array(z.tuple([z.number(), z.number()]).readonly()).readonly(),
 });
 export type RecordedCall = z.infer<typeof recordedCall>;

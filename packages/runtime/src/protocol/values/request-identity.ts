@@ -30,7 +30,7 @@ export const invocationAnswer = z.object({
   failure: failure.optional(),
   /** The workers on which any attempt was placed. */
   workers: z.array(z.string()).readonly().optional(),
-  /** What `cloud.invoke` has called, with the functions and sub-DAGs of an invoked DAG. */
+  /** The versions that `cloud.invoke` has called, with the functions and sub-DAGs of an invoked DAG. */
   invoked: invokedVersions.optional(),
   /** A call of a traced run has drawn from the run's seed. */
   usedSeed: z.boolean().optional(),

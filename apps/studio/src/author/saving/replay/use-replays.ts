@@ -1,4 +1,7 @@
-/** Replays a draft on the newest runs that called it, a few at a time, so that the verdicts show as they come. */
+/**
+ * Replays a draft on the newest runs that called it, a few at a time, so that the verdicts show as they
+ * come.
+ */
 import { type ApiResult, replayRuns } from '@stormglass/client';
 import type { InvocationStatus } from '@stormglass/contract';
 import { useState } from 'react';
