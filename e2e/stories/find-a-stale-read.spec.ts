@@ -104,7 +104,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   await expect(page.getByTestId('step-sentence')).toContainText('quote reads a stale price');
   await page.goBack();
   await version.getByRole('link', { name: 'What did it reach?' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('4 runs');
+  await expect(page.getByRole('heading', { name: /reached 4 runs/u })).toBeVisible();
 
   await studio.find('stale', 'Runs with a stale read');
   await expect(page.getByLabel('a stale read')).toBeChecked();
