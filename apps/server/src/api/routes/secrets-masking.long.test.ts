@@ -99,7 +99,7 @@ test('a function gets its caller’s credentials, and the history does not', asy
   const cookie = Array.from({ length: 101 }, (_none, index) => `c${index}=own-session`).join('; ');
   await call(`${base}/kept`, { method: 'POST', headers: { ...headers, cookie } });
   const recorded = await recordedBy(server);
-  expect(recorded).toContain('"text":"[masked] [masked]; [masked]"');
+  expect(recorded.match(/"text":"[^"]*"/gu)).toContain('"text":"[masked] [masked]"');
   expect(recorded).not.toMatch(/own-token|own-session|login-password|kept-password/u);
 });
 
