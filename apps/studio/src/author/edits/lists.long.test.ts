@@ -293,6 +293,18 @@ test('an item is not charged again after its mail has run out of time', async ()
   expect([sentTo('/charge'), sentTo('/mail')]).toEqual([[1], ['ch1', 'ch1']]);
 });
 
+test('a run that fails behind the box sends no item a second time', async () => {
+  pageOf = () => ({ body: withIds(1, 2) });
+  statusOf = (_id, path) => (path === '/report' ? 400 : 200);
+  const drawer = drawBox(onlyNew());
+  drawer.add('report', { ...POST, url: `http://${HOST}/report`, body: { id: 0 } }, 'all');
+  const name = await publish(drawer);
+  expect(await run(name)).toMatchObject({ status: 'failed' });
+  statusOf = () => 200;
+  expect(await run(name)).toMatchObject({ status: 'succeeded' });
+  expect(sentTo('/rows')).toEqual([1, 2]);
+});
+
 test.each([
   [{}, 1],
   [{ follows302: true }, 0],

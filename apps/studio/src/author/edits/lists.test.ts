@@ -92,13 +92,6 @@ test('an If at the start of a box of new items moves into the filter', () => {
   expect(drawer.sketch.card('all')).toMatchObject({ form: { conditions }, row: [{ id: 'step1' }] });
 });
 
-test('a request behind a box of new items gets a commit before it', () => {
-  const drawer = boxWith(ONLY_NEW, POST, POST);
-  drawer.add('report', POST, 'all');
-  fix(drawer, 'resent-items');
-  expect(drawer.lines).toEqual(expect.arrayContaining(['all > wait', 'wait > report']));
-});
-
 test('a pasted box remembers its items under a prefix of its own', () => {
   const drawer = boxWith(ONLY_NEW, POST);
   drawer.paste(drawer.copy('all'));
