@@ -15,7 +15,7 @@ const present = (page: Page, title: string) =>
   page.getByRole('region', { name: title }).getByRole('link', { name: 'Present' }).click();
 
 const [LIVE, ROUND, QUESTION, LAB, END] = [9, 12, 20, 22, 27];
-const PRESSES_WITHOUT_CLASS = 54;
+const PRESSES_WITHOUT_CLASS = 57;
 /** A student who sees only the projector has to meet these. */
 const TERMS = [
   ...'anna scheduler lattice commutative associative idempotent vector session'.split(' '),

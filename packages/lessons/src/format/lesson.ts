@@ -113,7 +113,11 @@ export type PictureBlock = { readonly lineNumber: number } & (
   /** Without a `key`, the story's first key with replicas. */
   | { readonly name: 'replicas'; readonly key?: string }
   /** The `operation` is the first that is shown beside the join. Without it, the join is shown alone. */
-  | { readonly name: 'laws'; readonly operation?: (typeof lawOperations)[number] }
+  | {
+      readonly name: 'laws';
+      readonly operation?: (typeof lawOperations)[number];
+      readonly waitsForChoice?: true;
+    }
   | { readonly name: 'composition'; readonly part: (typeof compositionParts)[number] }
 );
 

@@ -13,7 +13,7 @@ const lectureOf = (slide: string) =>
 test.each([
   ['Architecture labels, 3', { name: 'architecture', messageCount: 3, hasLabels: true }],
   ['replicas Likes', { name: 'replicas', key: 'Likes' }],
-  ['laws', { name: 'laws', operation: 'add' }],
+  ['laws', { name: 'laws', operation: 'add', waitsForChoice: true }],
   ['laws join', { name: 'laws' }],
   ['composition LAMBDA', { name: 'composition', part: 'lambda' }],
 ])('a step reads "picture %s"', (words, picture) => {

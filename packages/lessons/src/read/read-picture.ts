@@ -35,7 +35,8 @@ function pictureOf(
     return { name, ...(words[0] !== undefined && { key: words[0] }), lineNumber };
   if (name === 'laws') {
     if (option === 'join') return { name, lineNumber };
-    const operation = lawOperations.find((known) => known === (option ?? 'add'));
+    if (option === undefined) return { name, operation: 'add', waitsForChoice: true, lineNumber };
+    const operation = lawOperations.find((known) => known === option);
     return operation && { name, operation, lineNumber };
   }
   const part = compositionParts.find((known) => known === (option ?? 'all'));

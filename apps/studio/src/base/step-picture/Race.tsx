@@ -66,14 +66,14 @@ export function UpdateCards({ updates, hasBadges, hidesReads }: UpdateCardsProps
         anchor={`${at}`}
         rows={[
           {
-            label: hasBadges && second ? `${update.name} put` : 'put',
+            label: 'put',
             value: update.wrote,
             version: second ? undefined : writeOf(update),
           },
           ...(hidesReads ? [] : [{ label: 'got', value: update.read }]),
         ]}
       >
-        {hasBadges && second === undefined && <RunBadge index={at} name={update.name} />}
+        {hasBadges && <RunBadge index={at} name={update.name} />}
       </CacheCard>
     </Fragment>
   ));

@@ -24,8 +24,7 @@ export function TapPicture({
   if (own === undefined || mine.version === undefined) return null;
   const pipes = taps.flatMap(({ status }, at): Pipe[] => [
     { from: 'read', to: `buyer-${at}` },
-    { from: `buyer-${at}`, to: `cache-${at}` },
-    { from: `cache-${at}`, to: 'store', kind: status === 'lost' ? 'lost' : undefined },
+    { from: `buyer-${at}`, to: `cache-${at}`, kind: status === 'lost' ? 'lost' : undefined },
   ]);
   return (
     <Floors

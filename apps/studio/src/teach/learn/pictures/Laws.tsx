@@ -153,12 +153,15 @@ export interface LawsProps {
   /** The operation that is selected first. Without it, the formulas stand beside the join. */
   readonly operation: Operation | undefined;
   readonly isAnswerHidden: boolean;
+  readonly waitsForChoice: boolean;
 }
 
-export function Laws({ operation: first, isAnswerHidden }: LawsProps) {
+export function Laws({ operation: first, isAnswerHidden, waitsForChoice }: LawsProps) {
   const { copies, tries, brokenTries } = useStore(lawsStore);
-  const [chosen, choose] = useState(first);
-  const operation = isAnswerHidden ? first : chosen;
+  const [chosen, choose] = useState<Operation>();
+  // Where the reader is to try the operations, none is answered before it has been chosen.
+  const isOpen = isAnswerHidden || (waitsForChoice && chosen === undefined);
+  const operation = isAnswerHidden ? first : (chosen ?? first);
   const tally = brokenTries === 0 ? 'no law broken' : `${brokenTries} failed`;
   return (
     <div className={frame['frame']}>
@@ -202,7 +205,7 @@ export function Laws({ operation: first, isAnswerHidden }: LawsProps) {
                 <button
                   key={other}
                   type="button"
-                  aria-pressed={other === operation}
+                  aria-pressed={other === operation && (isAnswerHidden || !isOpen)}
                   disabled={isAnswerHidden && other !== operation}
                   onClick={() => choose(other)}
                 >
@@ -210,7 +213,7 @@ export function Laws({ operation: first, isAnswerHidden }: LawsProps) {
                 </button>
               ))}
             </header>
-            <Equations results={isAnswerHidden ? undefined : lawsOfOperation(copies, operation)} />
+            <Equations results={isOpen ? undefined : lawsOfOperation(copies, operation)} />
           </section>
         )}
       </div>

@@ -13,6 +13,7 @@ export function NamedPicture({ scene }: { readonly scene: Scene }) {
       <Laws
         key={picture.lineNumber}
         operation={picture.operation}
+        waitsForChoice={picture.waitsForChoice === true}
         isAnswerHidden={maskIndex !== undefined}
       />
     );
