@@ -420,7 +420,13 @@ export class BundleImporter {
       ]),
       missingSecrets: unlessEmpty([...needed].filter((name) => !this.#deps.hasSecret(name))),
     };
-    const batch = { ...planned.value, keys: changes, runsKeyTriggers: body.runKeyTriggers, answer, history: named && NO_HISTORY_CHANGE };
+    const batch = {
+      ...planned.value,
+      keys: changes,
+      runsKeyTriggers: body.runKeyTriggers,
+      answer,
+      history: named && NO_HISTORY_CHANGE,
+    };
     return body.deploy === true ? this.#asDeploy(body, drafts, batch, deployer) : succeed(batch);
   }
 

@@ -244,7 +244,9 @@ export async function callEndpoint(
     const valueOf = valuesOf(parts, read, event);
     const unread = checkUnreadBody(ports, valueOf, body, headers['content-type']);
     if (unread !== undefined) return fail(unread);
-    return open.ok ? fillPorts(open.value, valueOf, { consistency, trigger: name, isOfRequest: true }) : open;
+    return open.ok
+      ? fillPorts(open.value, valueOf, { consistency, trigger: name, isOfRequest: true })
+      : open;
   };
   // A repeated request gets the first response even if it could not run itself.
   const bound = inTraceOf(headers['traceparent'], content.ok ? bind(content.value) : content);

@@ -28,14 +28,20 @@ async function start() {
   const define = (name: string, code: string, more = {}) =>
     put(`/functions/${name}`, { source: `export default ${withHost(code)}`, ...more });
   const run = async (name: string, values = {}) =>
-    (await server.send('POST', `/api/v1/functions/${name}/invocations`, { arguments: values })).json();
-  await define('set', 'async (values, cloud) => { for (const key in values) await cloud.put(key, values[key]); }');
+    (
+      await server.send('POST', `/api/v1/functions/${name}/invocations`, { arguments: values })
+    ).json();
+  await define(
+    'set',
+    'async (values, cloud) => { for (const key in values) await cloud.put(key, values[key]); }',
+  );
   return {
     ...{ define, run, received, put },
     serve: (name: string, code: string, http = {}) => serve(name, withHost(code), http),
     set: (values: object) => run('set', { values }),
     valueOf: async (key: string) => (await server.send('GET', `/api/v1/keys/${key}`)).json().value,
-    whenHeld: (count = 1) => vi.waitFor(() => expect(held).toHaveLength(count), { timeout: 20_000 }),
+    whenHeld: (count = 1) =>
+      vi.waitFor(() => expect(held).toHaveLength(count), { timeout: 20_000 }),
     release: () => held.splice(0).forEach((end) => end()),
   };
 }
@@ -52,7 +58,10 @@ test.each([
   ['a range', "cloud.count({ prefix: 'a' })", 1],
 ])('a slow reader of %s that has changed needs one attempt', async (_, read, result) => {
   const app = await start();
-  await app.define('read', `async (cloud) => { const found = await ${read}; await fetch('SERVICE/held'); return found; }`);
+  await app.define(
+    'read',
+    `async (cloud) => { const found = await ${read}; await fetch('SERVICE/held'); return found; }`,
+  );
   await app.set({ a: 1 });
   const reading = app.run('read');
   await app.whenHeld();
@@ -63,7 +72,10 @@ test.each([
 
 test('a reader whose versions were never current together restarts', async () => {
   const app = await start();
-  await app.define('both', "async (cloud) => [await cloud.get('a'), (await fetch('SERVICE/held')).ok, await cloud.get('b')]");
+  await app.define(
+    'both',
+    "async (cloud) => [await cloud.get('a'), (await fetch('SERVICE/held')).ok, await cloud.get('b')]",
+  );
   await app.set({ a: 1, b: 1 });
   const reading = app.run('both');
   await app.whenHeld();
@@ -106,13 +118,19 @@ test.each([
 
 test('a write of a key that was read as shared throws', async () => {
   const app = await start();
-  await app.define('lie', "async (cloud) => { await cloud.get('a', { shared: true }); await cloud.put('a', 1); }");
+  await app.define(
+    'lie',
+    "async (cloud) => { await cloud.get('a', { shared: true }); await cloud.put('a', 1); }",
+  );
   expect((await app.run('lie')).detail).toContain('with the option shared');
 });
 
 test('a PUT waits for the run that has locked its key, and replaces its write', async () => {
   const app = await start();
-  await app.define('pay', "async (cloud) => { await cloud.get('a'); await fetch('SERVICE/held', { method: 'POST' }); await cloud.put('a', 'run'); }");
+  await app.define(
+    'pay',
+    "async (cloud) => { await cloud.get('a'); await fetch('SERVICE/held', { method: 'POST' }); await cloud.put('a', 'run'); }",
+  );
   await app.define('all', "(cloud) => cloud.siblings('a')");
   const paying = app.run('pay');
   await app.whenHeld();
@@ -129,7 +147,10 @@ test.each([
   ['a range', "cloud.count({ prefix: 'flag' })"],
 ])('a loop that polls %s ends when it changes', async (_, read) => {
   const app = await start();
-  for (const [name, first] of [['poll', ''], ['pollAfterCommit', 'await cloud.commit();']]) {
+  for (const [name, first] of [
+    ['poll', ''],
+    ['pollAfterCommit', 'await cloud.commit();'],
+  ]) {
     await app.define(
       name,
       `async (cloud) => { ${first} while (!(await ${read.replace('flag', name)})) { await fetch('SERVICE/'); await cloud.sleep(5); } return 'seen'; }`,

@@ -8,7 +8,10 @@ const prefixesOf = (code: string) =>
 test.each([
   ['(id) => id', []],
   ["(cloud) => cloud.get('a')", []],
-  ["(id, cloud) => [cloud.put('a', 1), cloud.delete(`b:${id}`), cloud.update('c:' + id, () => 1)]", ['a', 'b:', 'c:']],
+  [
+    "(id, cloud) => [cloud.put('a', 1), cloud.delete(`b:${id}`), cloud.update('c:' + id, () => 1)]",
+    ['a', 'b:', 'c:'],
+  ],
   ['(id, cloud) => { const key = `order:${id}`; return cloud.putIfAbsent(key, 1); }', ['order:']],
 ])('%s writes only under %j', (code, prefixes) => {
   expect(prefixesOf(code)).toEqual(prefixes);
@@ -30,7 +33,12 @@ test.each([
 });
 
 test('a block writes under the fixed start of the key in its form', () => {
-  const block = { ...defineFunction('export default (form, item, cloud) => form.run(cloud)'), name: 'blockPut' };
+  const block = {
+    ...defineFunction('export default (form, item, cloud) => form.run(cloud)'),
+    name: 'blockPut',
+  };
   const form = { key: { $text: ['order:', { $field: 'id' }] } };
-  expect(writtenPrefixesOf(block, { id: 'put', function: 'blockPut', arguments: { form } })).toEqual(['order:']);
+  expect(
+    writtenPrefixesOf(block, { id: 'put', function: 'blockPut', arguments: { form } }),
+  ).toEqual(['order:']);
 });

@@ -50,12 +50,7 @@ import {
   mayRestart,
   waitsForLocks,
 } from '../state/external-effects.ts';
-import {
-  type Invocation,
-  isSentAgain,
-  judgeTermsOf,
-  mayHaveSent,
-} from '../state/invocation.ts';
+import { type Invocation, isSentAgain, judgeTermsOf, mayHaveSent } from '../state/invocation.ts';
 import type { Answers } from './answers.ts';
 import { AttemptGate, type AttemptGateOptions, nodesBefore } from './attempt-gate.ts';
 import { markedAnswer } from './request-marks.ts';
