@@ -108,8 +108,8 @@ test('trying never acts, and Send it and Retry together pay once', async ({
     await switchTo(page, `./d/shop/r/${failed}`);
     await expect(part(page, 'Sent to other services')).toContainText('One came from Send it');
     await act(page, 'Retry');
-    await expect(headline(page)).toContainText('Sent POST /charges');
-    expect([bank.asked, bank.ledger.size]).toEqual([3, 1]);
+    await expect(headline(page)).toContainText('Reused the response to POST /charges');
+    expect([bank.asked, bank.ledger.size]).toEqual([2, 1]);
   });
 
   await test.step('a request of Python is held too', async (step) => {
@@ -126,6 +126,6 @@ def main():
     expect(await invokeFunction(api.client, 'snake', {}, { dryRun: 'hold' })).toMatchObject({
       problem: { type: 'request-held' },
     });
-    expect(bank.asked).toBe(3);
+    expect(bank.asked).toBe(2);
   });
 });

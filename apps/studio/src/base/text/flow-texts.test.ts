@@ -70,5 +70,7 @@ test('a run’s headline names requests, then writes, then reads', () => {
   );
   expect(operationsText({ ...run, written: [removal, put('a')] })).toBe('Wrote a.');
   expect(operationsText({ ...run, written: [removal], isDryRun: true })).toBe('Would delete a.');
+  const reused = { ...run, requests: [{ ...post, notSent: 'recorded' as const }] };
+  expect(operationsText(reused)).toBe('Reused the response to POST /charge.');
   expect(operationsText(run)).toBe('');
 });

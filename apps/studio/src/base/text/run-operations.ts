@@ -38,9 +38,10 @@ function keysText(keys: readonly string[]): string {
 /** The run's requests, which cannot be undone, and then its writes and reads. Empty without any. */
 export function operationsText({ requests, written, read, isDryRun }: RunOperations): string {
   const [write, remove] = isDryRun ? ['would write', 'would delete'] : ['wrote', 'deleted'];
-  const { sent, held } = Object.groupBy(requests, ({ notSent }) =>
-    notSent === undefined ? 'sent' : 'held',
-  );
+  const { sent, held, reused } = Object.groupBy(requests, ({ notSent }) => {
+    if (notSent === undefined) return 'sent';
+    return notSent === 'recorded' && !isDryRun ? 'reused' : 'held';
+  });
   // The last write of a key decides whether the run leaves a value in it.
   const last = new Map(written.map(({ key, operation }) => [key, operation]));
   const { kept, deleted } = Object.groupBy(last.keys(), (key) =>
@@ -48,6 +49,7 @@ export function operationsText({ requests, written, read, isDryRun }: RunOperati
   );
   const operations = [
     ...(sent ? [`sent ${requestsText(sent)}`] : []),
+    ...(reused ? [`reused the response to ${requestsText(reused)}`] : []),
     ...(held ? [`would send ${requestsText(held)}`] : []),
     ...(kept ? [`${write} ${keysText(kept)}`] : []),
     ...(deleted ? [`${remove} ${keysText(deleted)}`] : []),
