@@ -179,7 +179,7 @@ export { termStore } from './service/term-store.ts';
 export { namesInvokedBy } from './catalog/invoked-names.ts';
 export { findDagWarnings } from './catalog/dag-warnings.ts';
 export { refusalOfDeclarations } from './batches/ineffective-refusal.ts';
-export { upgradeOf } from './service/upgrade.ts';
+export { refusalUnlessSpoken, upgradeOf } from './service/upgrade.ts';
 export { following, makeSpaceControl, type SpaceControl } from './spaces/space-control.ts';
 export { SpaceDirectory } from './spaces/space-directory.ts';
 export { type ManagedServices, SpaceLife } from './spaces/space-life.ts';

@@ -47,16 +47,21 @@ class Lattices:
 
 class Cloud:
     @overload
-    def get(self, key: str, default: Any = None) -> Any:
+    def get(self, key: str, default: Any = None, *, shared: bool = False) -> Any:
         """The value at this session’s consistency level, or the default when absent. A list of keys is
-        read in one round trip.
+        read in one round trip. With shared, the run promises not to write the key, so runs that read
+        it before a request do not wait for each other.
 
         >>> cloud.get(["price:tea", "price:milk"], 0)
         """
     @overload
-    def get(self, key: builtins.list[str], default: Any = None) -> builtins.list[Any]:
+    def get(
+        self, key: builtins.list[str], default: Any = None, *,
+        shared: bool = False
+    ) -> builtins.list[Any]:
         """The value at this session’s consistency level, or the default when absent. A list of keys is
-        read in one round trip.
+        read in one round trip. With shared, the run promises not to write the key, so runs that read
+        it before a request do not wait for each other.
 
         >>> cloud.get(["price:tea", "price:milk"], 0)
         """

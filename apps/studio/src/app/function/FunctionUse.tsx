@@ -117,7 +117,7 @@ function OwnRuns({ name, health }: Omit<UsingDagsProps, 'dags'>) {
         <PanelNote>No run has called it.</PanelNote>
       ) : (
         <div className={styles['runs']}>
-          <RunTable runs={value?.invocations ?? []} />
+          <RunTable runs={value?.invocations ?? []} isScoped={false} />
         </div>
       )}
     </Panel>
