@@ -1,6 +1,6 @@
 /**
- * The entry of `npm run bench` and `npm run evaluate`. The first argument says which. A further word chooses a
- * bench: `npm run bench -- help` lists them.
+ * The entry of `npm run bench` and `npm run evaluate`. The first argument says which. A further word chooses
+ * a bench: `npm run bench -- help` lists them.
  */
 import { abandonable, runAndExit } from './harness/runner.ts';
 import { refusalsSoFar } from './harness/until-taken.ts';

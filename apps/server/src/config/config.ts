@@ -76,7 +76,9 @@ const publicUrl = z
 const portNumber = z.coerce.number().int().min(0).max(65_535);
 
 const environment = z.object({
-  /** Address to listen on. Any but loopback needs `STORMGLASS_TOKEN`. Default 127.0.0.1; for a class 0.0.0.0. */
+  /**
+   * Address to listen on. Any but loopback needs `STORMGLASS_TOKEN`. Default 127.0.0.1; for a class 0.0.0.0.
+   */
   HOST: hostName.optional(),
   /** Default 4600; 0 takes any free port. */
   PORT: portNumber.default(4_600),

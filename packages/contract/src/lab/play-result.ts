@@ -98,8 +98,8 @@ const labList = labAccess.extend({
 export type LabList = z.infer<typeof labList>;
 
 /**
- * A way in which runs can affect each other, and in which the offered rules find no anomaly. From `signal` on,
- * they are runs, parts of runs or orders that the Lab does not play, so no rule sees them.
+ * A way in which runs can affect each other, and in which the offered rules find no anomaly. From `signal`
+ * on, they are runs, parts of runs or orders that the Lab does not play, so no rule sees them.
  */
 export const blindSpot = z.enum([
   'mail',

@@ -90,8 +90,8 @@ function earlier(a: VectorClock, b: VectorClock): VectorClock {
 }
 
 /**
- * Records that the commit must fail if another run changes the range after this version. If the range was read
- * before in another version, both are kept, because a read-only run may be validated in the past.
+ * Records that the commit must fail if another run changes the range after this version. If the range was
+ * read before in another version, both are kept, because a read-only run may be validated in the past.
  */
 export function recordRange(session: Session, range: ReadRange, version: VectorClock): Session {
   const { ranges = new Map<string, VectorClock>() } = session;

@@ -74,8 +74,8 @@ export interface Lasting {
 }
 
 /**
- * By key, the tag of the value that was read, or `''` if it had none. `null` stands for a key that the run has
- * also written.
+ * By key, the tag of the value that was read, or `''` if it had none. `null` stands for a key that the run
+ * has also written.
  */
 export type WatchGrounds = ReadonlyMap<Key, string | null>;
 

@@ -9,7 +9,10 @@ type Decoder = new (
   options?: { readonly fatal: boolean; readonly ignoreBOM: boolean },
 ) => { readonly encoding: string; decode: (bytes: Uint8Array) => string };
 
-/** Decodes a body with its declared charset. Returns `undefined` if that is unknown, or the bytes do not fit it. */
+/**
+ * Decodes a body with its declared charset. Returns `undefined` if that is unknown, or the bytes do not fit
+ * it.
+ */
 export function textOfBody(bytes: Uint8Array, type: string, Decoder: Decoder): string | undefined {
   const stated = charsetIn(type) ?? 'utf-8';
   // The charset `utf-16` leaves the order of the bytes to a byte order mark.

@@ -78,7 +78,8 @@ export class TrafficReader {
   }
 
   /**
-   * @param requester a `request` gets every run that was answered before it, so its window ends with the running
+   * @param requester a `request` gets every run that was answered before it, so its window ends with the
+   * running
    *   second; that of a `watch` ends with the last whole one
    */
   async read(watch: TrafficWatch, requester: Requester): Promise<Result<DagTraffic>> {

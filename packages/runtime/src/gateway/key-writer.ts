@@ -65,8 +65,8 @@ export interface KeyWrite {
   /** Creates a key that has no value as this lattice, instead of as a register holding `value`. */
   readonly operand?: MergeOperand | undefined;
   /**
-   * By default, the write waits for the key's lock and replaces all that it finds, as a serializable run does. At a
-   * weaker level it never waits, and may leave a sibling.
+   * By default, the write waits for the key's lock and replaces all that it finds, as a serializable run
+   * does. At a weaker level it never waits, and may leave a sibling.
    */
   readonly level?: ConsistencyLevel | undefined;
   readonly precondition?: Precondition | undefined;
@@ -111,7 +111,10 @@ export interface KeyWriterOptions {
     owned: string,
     message: Unaddressed<'storage.merge'> | Unaddressed<'storage.commit'>,
   ) => Promise<WriteReply>;
-  /** Resolves, with the function that releases them, when the holder has the locks of the key and these ranges. */
+  /**
+   * Resolves, with the function that releases them, when the holder has the locks of the key and these
+   * ranges.
+   */
   readonly lock: (key: Key, holder: string, ranges: readonly Key[]) => Promise<() => void>;
 }
 
@@ -192,8 +195,8 @@ export class KeyWriter {
   }
 
   /**
-   * Stores the write, and after a conflict makes it anew under the key's lock. The wait for that lock does not count
-   * as an open write, since it can last as long as a run.
+   * Stores the write, and after a conflict makes it anew under the key's lock. The wait for that lock does
+   * not count as an open write, since it can last as long as a run.
    */
   async #validated<T>(
     write: KeyWrite,
@@ -209,7 +212,8 @@ export class KeyWriter {
     const ranges = new Set<Key>();
     let unlock: (() => void) | undefined;
     for (let number = 1; ; number += 1) {
-      // Runs at weaker levels ignore the lock and could refuse the write forever, so it may then leave a sibling.
+      // Runs at weaker levels ignore the lock and could refuse the write forever, so it may then leave a
+      // sibling.
       const isChecked = number <= LOST_VALIDATIONS_MAX;
       const condition = {
         ...precondition,

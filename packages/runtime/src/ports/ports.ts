@@ -24,8 +24,9 @@ export interface Ports {
    */
   readonly clusterProtocol?: (() => number) | undefined;
   /**
-   * Proves from a function's code which keys a node may write: those that begin with one of the prefixes. Where
-   * nothing can be proved, that is the empty prefix. If this port is absent, any function may write any key.
+   * Proves from a function's code which keys a node may write: those that begin with one of the prefixes.
+   * Where nothing can be proved, that is the empty prefix. If this port is absent, any function may write any
+   * key.
    */
   readonly writtenPrefixesOf?:
     | ((definition: FunctionDefinition, node: DagNode) => readonly string[])

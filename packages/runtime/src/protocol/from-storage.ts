@@ -60,8 +60,8 @@ const writeResult = z.object({
   /** For a lock request with `readsEarly`: the values that are newer than `versions` and not yet durable. */
   early: earlyValues.optional(),
   /**
-   * For a validation with `withinUs`: how long ago the versions' common period began and ended. Absent if there
-   * is none. `versions` then has the keys whose durable version is another.
+   * For a validation with `withinUs`: how long ago the versions' common period began and ended. Absent if
+   * there is none. `versions` then has the keys whose durable version is another.
    */
   ages: z.object({ fromUs: z.number(), untilUs: z.number() }).optional(),
   /** Another invocation's answer for the same idempotency key. The commit was not applied. */

@@ -108,8 +108,8 @@ const schedulerFlush = z.object({
    */
   isCommit: z.boolean().optional(),
   /**
-   * With `isCommit`: the commit precedes an early response, and the function did not ask for it. It may yet write
-   * a key that it has only read so far, so the run keeps the locks of such keys.
+   * With `isCommit`: the commit precedes an early response, and the function did not ask for it. It may yet
+   * write a key that it has only read so far, so the run keeps the locks of such keys.
    */
   keepsReads: z.boolean().optional(),
   /** The source line of the `cloud.commit()` call, for its event. */

@@ -92,9 +92,8 @@ const writeCondition = z.object({
   /** With `validatedBy`: the key must have this version, and no prepared write. Absent for a blind merge. */
   ifVersion: vectorClock.optional(),
   /**
-   * With `validatedBy`: the write comes from the keys API. It has read nothing, and must leave no sibling, unless
-   * `isFinal` is set. If it
-   * has been applied already, it passes.
+   * With `validatedBy`: the write comes from the keys API. It has read nothing, and must leave no sibling,
+   * unless `isFinal` is set. If it has been applied already, it passes.
    */
   isBlind: z.boolean().optional(),
   /** With `validatedBy`: the run cannot restart, so range locks do not cause its commit to be refused. */
@@ -217,8 +216,8 @@ const storageValidate = z.object({
   /** The commit being validated. Its own prepared writes do not count as conflicts. */
   commit: z.string().optional(),
   /**
-   * Asks when these versions were current, in place of whether they are now. The sender has no use for a period
-   * that ended longer ago than this.
+   * Asks when these versions were current, in place of whether they are now. The sender has no use for a
+   * period that ended longer ago than this.
    */
   withinUs: z.number().optional(),
   term,

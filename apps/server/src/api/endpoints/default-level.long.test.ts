@@ -1,4 +1,5 @@
-// Ordinary programs that state no level, beside other runs. A service whose answers the test holds back orders them.
+// Ordinary programs that state no level, beside other runs. A service whose answers the test holds back
+// orders them.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';

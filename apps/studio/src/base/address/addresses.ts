@@ -68,7 +68,9 @@ export const functionAddress = (name: string): string => subjectAddress({ kind: 
 export const workbenchAddress = (run: ListedRun, node?: string): string =>
   subjectAddress(subjectOf(run)) + queryText({ node: run.dag && node, inputs: run.invocation });
 
-/** A function's code at a line: in the editor if `node` calls it there. `repair` adds that repair's example. */
+/**
+ * A function's code at a line: in the editor if `node` calls it there. `repair` adds that repair's example.
+ */
 export function codeAddress(
   { dag, node }: { readonly dag: DagName; readonly node: string | undefined },
   place: {

@@ -1,4 +1,6 @@
-/** Adds the calls that functions have made through `cloud.invoke` to a graph, as cards behind their caller. */
+/**
+ * Adds the calls that functions have made through `cloud.invoke` to a graph, as cards behind their caller.
+ */
 import type { EventRecord, NodeRun } from '@stormglass/contract';
 import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
 import type { ShownDag } from './use-drawing.ts';

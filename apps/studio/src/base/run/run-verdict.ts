@@ -27,7 +27,9 @@ export interface JudgedRun extends Pick<RunState, 'summary' | 'outcome' | 'nodes
   readonly program: Program | undefined;
 }
 
-/** The block at which a run has failed. `undefined` if it has failed in a user's code, or for another reason. */
+/**
+ * The block at which a run has failed. `undefined` if it has failed in a user's code, or for another reason.
+ */
 function blockOf({ node: path = '', thrown }: RunFailure, { program, nodes }: JudgedRun) {
   const node = program?.nodes.find(({ id }) => id === topNodeOf(path));
   if (program === undefined || node === undefined || thrown === undefined) return undefined;

@@ -45,7 +45,9 @@ const membersOf = (preview: string | null | undefined): ReadonlyMap<string, stri
     ),
   );
 
-/** The fields that a write has changed in an object. `undefined` if its previews, which may be cut, show none. */
+/**
+ * The fields that a write has changed in an object. `undefined` if its previews, which may be cut, show none.
+ */
 export function changedFieldsOf(
   before: string | null | undefined,
   after: string | null | undefined,

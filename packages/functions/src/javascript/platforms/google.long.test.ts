@@ -197,7 +197,8 @@ describe('a function for events', async () => {
   });
 });
 
-// Release 4 of the framework dropped `typed`. This follows `function_wrappers.js` and `functions.js` of 3.5.1.
+// Release 4 of the framework dropped `typed`. This follows `function_wrappers.js` and `functions.js` of
+// 3.5.1.
 test('a typed function takes and returns JSON', async () => {
   const ours = await deployed(
     `${LIBRARY}.typed('f', async (request) => ({ hello: request.name }))`,

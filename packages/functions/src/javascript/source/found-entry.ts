@@ -21,9 +21,14 @@ export interface AdapterSettings {
   readonly inputName?: string | undefined;
   /** For `openwhisk`: the port of all parameters, then one for each that the signature names. */
   readonly ports?: readonly string[] | undefined;
-  /** For `openwhisk`: `main(params)` is a function with a port too. Away from a URL it gets and returns any value. */
+  /**
+   * For `openwhisk`: `main(params)` is a function with a port too. Away from a URL it gets and returns any
+   * value.
+   */
   readonly isAlsoPlain?: boolean | undefined;
-  /** For `fetch`, unless it is a Worker's export: it gets a context in place of `env`, or the source listens. */
+  /**
+   * For `fetch`, unless it is a Worker's export: it gets a context in place of `env`, or the source listens.
+   */
   readonly variant?: 'context' | 'listener' | undefined;
   /** For `fetch`: the headers that get the caller's address. */
   readonly addressHeaders?: readonly string[] | undefined;

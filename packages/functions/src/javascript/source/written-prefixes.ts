@@ -11,7 +11,9 @@ const WRITES = new Set(['put', 'putIfAbsent', 'update', 'merge', 'delete']);
 /** Through these, code can reach `cloud` without naming it. */
 const ESCAPES = new Set(['arguments', 'eval', 'require']);
 
-/** The studio's blocks write the key that their form names, or nothing. A number may follow a block's name. */
+/**
+ * The studio's blocks write the key that their form names, or nothing. A number may follow a block's name.
+ */
 const WRITING_BLOCK = /^block(?:Put|Merge|Delete)\d*$/u;
 const READING_BLOCK = /^block(?:Get|Find|Add|Make|Request|If|Respond|Resume|Parts|Start)\d*$/u;
 

@@ -1,6 +1,6 @@
 /**
- * The work of a `testFolder` call that Node does for it, and that the bridge therefore does not see: its timers
- * and its promises of `fetch` and `crypto.subtle`.
+ * The work of a `testFolder` call that Node does for it, and that the bridge therefore does not see: its
+ * timers and its promises of `fetch` and `crypto.subtle`.
  */
 import { flagOfWait, LEFT, noteWait, type Wait } from '../bridge/left-work.ts';
 

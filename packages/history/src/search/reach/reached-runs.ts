@@ -157,7 +157,9 @@ export const isoOf = (timeUs: number): string => new Date(timeUs / 1_000).toISOS
 
 type Row<Kind extends ReachRow['kind']> = Extract<ReachRow, { kind: Kind }>;
 
-/** `group` is the id of the run's function or DAG, and its name at the time. The server knows its name now. */
+/**
+ * `group` is the id of the run's function or DAG, and its name at the time. The server knows its name now.
+ */
 export function runRow(run: RunRecord, step: number, via: Row<'run'>['via']): Row<'run'> {
   const { id: invocation, program, status } = run;
   const isShown = run.arguments !== '' && run.arguments.length <= LISTED_LENGTH_MAX;

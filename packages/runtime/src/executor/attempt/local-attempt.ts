@@ -205,7 +205,9 @@ export interface Call extends CallId {
   /** Created at the first `cloud.commit()`. */
   commits?: Committing;
   transactions?: Transactions;
-  /** The call's repeated reads at `serializable`, when it last had them checked, and their keys since then. */
+  /**
+   * The call's repeated reads at `serializable`, when it last had them checked, and their keys since then.
+   */
   rereads?: { count: number; askedUs: number; readonly keys: Set<Key> };
   /** The texts of the call's queries at `serializable`, to notice one that is repeated. */
   queries?: Set<string>;
@@ -325,13 +327,15 @@ export class LocalAttempt {
   flushed: Map<Key, Capsule> | undefined;
   /** Created at the first unsafe request or chunk from a call whose commit is validated. */
   requestBases: RequestBases | undefined;
-  /** Part of the response may have been sent, or `cloud.commit()` has been called, so no call may be repeated. */
+  /**
+   * Part of the response may have been sent, or `cloud.commit()` has been called, so no call may be repeated.
+   */
   isFinal = false;
   /** The keys that calls have read with `{ shared: true }`, and that no call may write. */
   sharedKeys: Set<Key> | undefined;
   /**
-   * Set once the run is final, or has sent a message at `serializable`. From then on its calls wait for locks.
-   * Contains the keys that the run has locked since then, or since its latest transaction began.
+   * Set once the run is final, or has sent a message at `serializable`. From then on its calls wait for
+   * locks. Contains the keys that the run has locked since then, or since its latest transaction began.
    */
   lockedKeys: Set<Key> | undefined;
   /**

@@ -921,8 +921,8 @@ function* valuesInSteps(
 }
 
 /**
- * A response or a message may tell of a write that happened after the run began. So a serializable session reads from
- * storage afterwards, or it could be ordered before that write.
+ * A response or a message may tell of a write that happened after the run began. So a serializable session
+ * reads from storage afterwards, or it could be ordered before that write.
  */
 const thenFresh = (call: Call, reply: Reply): Reply =>
   call.local.locksReads

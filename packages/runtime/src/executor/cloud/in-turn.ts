@@ -58,8 +58,8 @@ const isLivePart = (call: Call, request: CloudRequest): boolean =>
   listensFromStart(call);
 
 /**
- * Calls `then` once the run holds the locks of these keys or ranges, if it waits for locks. `then` does not run once
- * the call has ended.
+ * Calls `then` once the run holds the locks of these keys or ranges, if it waits for locks. `then` does not
+ * run once the call has ended.
  * @param isRead the call is about to read them, and may share their locks
  */
 export function withLocks(

@@ -248,8 +248,8 @@ export class OutboundCalls {
   }
 
   /**
-   * Waits for the locks of keys or ranges, and makes the call's session require their newest versions. `then` does
-   * not run once the call has ended.
+   * Waits for the locks of keys or ranges, and makes the call's session require their newest versions. `then`
+   * does not run once the call has ended.
    */
   lock(call: Call, keys: readonly Key[], isShared: boolean, then: () => void): void {
     const [key = '', ...moreKeys] = keys;

@@ -1,9 +1,9 @@
 /**
- * Divides a call at `serializable` that has written nothing into several read-only transactions, so that it sees
- * changes although its run cannot restart (docs/internals/commits.md#read-only-runs).
+ * Divides a call at `serializable` that has written nothing into several read-only transactions, so that it
+ * sees changes although its run cannot restart (docs/internals/commits.md#read-only-runs).
  *
- * A stream whose code does not write ends a transaction at each chunk. Any other such call ends one when it polls,
- * which is when it reads a key again after a pause.
+ * A stream whose code does not write ends a transaction at each chunk. Any other such call ends one when it
+ * polls, which is when it reads a key again after a pause.
  */
 import {
   droppable,
@@ -33,8 +33,8 @@ const WRITE =
 const writers = new WeakMap<FunctionDefinition, boolean>();
 
 /**
- * Whether the function's source mentions a write. This decides only when locks are taken. If a function writes
- * after all, its earlier reads are validated.
+ * Whether the function's source mentions a write. This decides only when locks are taken. If a function
+ * writes after all, its earlier reads are validated.
  */
 export function mentionsWrite(definition: FunctionDefinition): boolean {
   const { source, files = {} } = definition;
@@ -94,8 +94,8 @@ export class ReadTransactions implements Transactions {
     const { local, session } = this.#call;
     const { lockedKeys } = local;
     this.#hasPaused = true;
-    // If the transaction has read as much as the last one, it will probably read no more, and no writer has to
-    // wait for the stream's pause.
+    // If the transaction has read as much as the last one, it will probably read no more, and no writer has
+    // to wait for the stream's pause.
     const hasReadAll = (versionsToValidate(session)?.size ?? 0) >= this.#sizeBefore;
     if (
       !this.isStreaming ||

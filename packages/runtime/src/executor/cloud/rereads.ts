@@ -1,6 +1,6 @@
 /**
- * Notices a call at `serializable` that polls. Its reads repeat within an attempt, so it would wait forever, and the
- * scheduler has to restart it when the key changes (docs/internals/commits.md#read-only-runs).
+ * Notices a call at `serializable` that polls. Its reads repeat within an attempt, so it would wait forever,
+ * and the scheduler has to restart it when the key changes (docs/internals/commits.md#read-only-runs).
  */
 import {
   type Dependencies,

@@ -169,8 +169,8 @@ export const outboundAsk = z.discriminatedUnion('type', [
   /** A chunk for the endpoint's caller. Answered when there is room for the next chunk. */
   z.object({ type: z.literal('chunk'), chunk: sentChunk }),
   /**
-   * A run that cannot restart is about to use these keys or ranges. The scheduler answers with `executor.locked`
-   * when the run has their locks.
+   * A run that cannot restart is about to use these keys or ranges. The scheduler answers with
+   * `executor.locked` when the run has their locks.
    */
   z.object({
     type: z.literal('lock'),
@@ -180,8 +180,8 @@ export const outboundAsk = z.discriminatedUnion('type', [
     isShared: z.literal(true).optional(),
   }),
   /**
-   * Ends a read-only transaction within the attempt: validates these reads, if any, and releases the run's locks.
-   * Answered with `executor.locked`, unless the attempt ends.
+   * Ends a read-only transaction within the attempt: validates these reads, if any, and releases the run's
+   * locks. Answered with `executor.locked`, unless the attempt ends.
    */
   z.object({ type: z.literal('end-reads'), reads: dependencies }),
   /** The call keeps reading these versions again. If one is stale, the attempt restarts. Not answered. */

@@ -131,8 +131,8 @@ export interface CommitsOptions {
   /** Called when validation fails because a version in `seen` is no longer current. */
   readonly onRefused: (invocation: Invocation, conflict: Conflict, seen: Dependencies) => void;
   /**
-   * Called instead of `onRefused` for an attempt that writes nothing, if its versions were never current together.
-   * `newer` has the durable versions of the keys that have changed.
+   * Called instead of `onRefused` for an attempt that writes nothing, if its versions were never current
+   * together. `newer` has the durable versions of the keys that have changed.
    */
   readonly onStale: (
     invocation: Invocation,
@@ -185,8 +185,8 @@ export class Commits {
   }
 
   /**
-   * Validates the reads of an attempt that has nothing to commit. Calls `then` on success, and otherwise ends the
-   * attempt.
+   * Validates the reads of an attempt that has nothing to commit. Calls `then` on success, and otherwise ends
+   * the attempt.
    */
   whenValid(invocation: Invocation, seen: Dependencies | undefined, then: () => void): void {
     if (seen === undefined) {
@@ -199,8 +199,8 @@ export class Commits {
   }
 
   /**
-   * A transaction that writes nothing still passes if its versions were current together at some instant since
-   * the run began. That instant is its place in the serial order.
+   * A transaction that writes nothing still passes if its versions were current together at some instant
+   * since the run began. That instant is its place in the serial order.
    */
   #onReadsRefused(
     invocation: Invocation,
@@ -508,8 +508,8 @@ export class Commits {
     const next = this.#nextCommit(invocation, writes, answer);
     const plain = starts === undefined ? next : { ...next, starts };
     const conditions = conditionsOf({ invocation, session });
-    // A lone merge that has read nothing fits anywhere in the serial order, so a replica may take it. A key that
-    // is locked has no replicas.
+    // A lone merge that has read nothing fits anywhere in the serial order, so a replica may take it. A key
+    // that is locked has no replicas.
     const isForReplica =
       seen?.size === 0 && isLoneMerge(session) && this.#options.routes.of(writes) !== undefined;
     if (seen !== undefined && !isForReplica) {

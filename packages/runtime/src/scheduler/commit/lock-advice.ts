@@ -1,6 +1,6 @@
 /**
- * Remembers what runs have waited for at locks, to say so in their events and in the errors of runs that time out
- * or are refused (docs/internals/commits.md#shared-locks).
+ * Remembers what runs have waited for at locks, to say so in their events and in the errors of runs that time
+ * out or are refused (docs/internals/commits.md#shared-locks).
  */
 import { type Failure, type Key, localName, shownKeyOf } from '@stormglass/core';
 import type { Clock } from '../../ports/clock.ts';

@@ -1,8 +1,9 @@
 /**
  * Validates a read-only transaction at an instant in the past (docs/internals/commits.md#read-only-runs).
  *
- * Each owner says how long ago the versions began and ceased to be current. It said so at some time between the
- * request and the reply, which bounds both on the scheduler's clock. So the machines need no shared clock.
+ * Each owner says how long ago the versions began and ceased to be current. It said so at some time between
+ * the request and the reply, which bounds both on the scheduler's clock. So the machines need no shared
+ * clock.
  */
 import type { Dependencies, Key, VectorClock } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
@@ -29,8 +30,8 @@ interface Bounds {
 }
 
 /**
- * Calls `then` without an argument if the versions were all current at some instant after `sinceUs`. Otherwise
- * `then` receives the durable versions of the keys that have changed.
+ * Calls `then` without an argument if the versions were all current at some instant after `sinceUs`.
+ * Otherwise `then` receives the durable versions of the keys that have changed.
  */
 export function lookBack(
   { ports: { clock }, ring, requests }: LookBackParts,

@@ -1,6 +1,6 @@
 /**
- * Decides which locks a run shares with other runs (docs/internals/commits.md#shared-locks): those of the keys that
- * its code provably cannot write, and of those that it has promised not to write.
+ * Decides which locks a run shares with other runs (docs/internals/commits.md#shared-locks): those of the
+ * keys that its code provably cannot write, and of those that it has promised not to write.
  */
 import { type DagNode, isRangeName, type Key, localName, rangeOfName } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';

@@ -96,8 +96,8 @@ export class AttemptGate {
   }
 
   /**
-   * Calls `send` when the unsafe request, chunk or message may leave, in order behind all earlier output. `send`
-   * is never called if the attempt ends first. All validated keys are locked, except that below
+   * Calls `send` when the unsafe request, chunk or message may leave, in order behind all earlier output.
+   * `send` is never called if the attempt ends first. All validated keys are locked, except that below
    * `serializable` a chunk locks only the written keys.
    */
   pass(message: Passing, send: () => void): void {

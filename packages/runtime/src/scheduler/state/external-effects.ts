@@ -27,7 +27,9 @@ export interface ExternalEffects {
   readonly hasResponded?: true;
   /** A message has left a run at `serializable`. A restart would send it again. */
   readonly hasSentMessage?: true;
-  /** The run has committed before an early response, and keeps the locks of the keys that it had only read. */
+  /**
+   * The run has committed before an early response, and keeps the locks of the keys that it had only read.
+   */
   readonly keepsReads?: true;
   /** The run's latest `cloud.commit()`, as its provisional answer names it. */
   readonly commit?: { readonly id: string; readonly number: number };

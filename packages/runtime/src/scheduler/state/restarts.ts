@@ -35,7 +35,8 @@ export const RESTART_RULES = {
   excuse: { isCounted: false, time: 'excused', locks: 'kept', needsTimer: true },
   /**
    * Parallel writes to one key, an early read of a write that was lost, a key that was deleted in the
-   * meantime, a response that went to the wrong call, or a stale read in an attempt that writes nothing or polls.
+   * meantime, a response that went to the wrong call, or a stale read in an attempt that writes nothing or
+   * polls.
    */
   interference: { isCounted: false, time: 'spent', locks: 'kept', needsTimer: true },
   /** A lost validation, at the commit or at the gate. `LOST_VALIDATIONS_MAX` limits these. */

@@ -125,8 +125,8 @@ export class KeyLocks {
   }
 
   /**
-   * Returns a key that the request is waiting for, and the chain of waiting runs that begins with a run at the
-   * head of that key's queue. Returns `undefined` if the request is not waiting.
+   * Returns a key that the request is waiting for, and the chain of waiting runs that begins with a run at
+   * the head of that key's queue. Returns `undefined` if the request is not waiting.
    */
   blockerOf(id: string): Blocker | undefined {
     const place = this.#claims.get(id)?.place;

@@ -177,7 +177,9 @@ export class OwnedReplicas {
     });
   }
 
-  /** Recalls the replicas of keys that a run has locked, and calls `then` when the owner alone takes writes. */
+  /**
+   * Recalls the replicas of keys that a run has locked, and calls `then` when the owner alone takes writes.
+   */
   recallForLock(keys: readonly Key[], then: () => void): void {
     const why = 'A run has locked the key.';
     for (const key of this.#keys.size === 0 ? [] : keys) {

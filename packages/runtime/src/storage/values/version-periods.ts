@@ -56,8 +56,8 @@ export class VersionPeriods {
   }
 
   /**
-   * The changes that led from one version of a key to a later one: their number, and the earliest time at which
-   * one can have taken effect. If they are forgotten, that time is `-Infinity`.
+   * The changes that led from one version of a key to a later one: their number, and the earliest time at
+   * which one can have taken effect. If they are forgotten, that time is `-Infinity`.
    */
   since(
     key: Key,

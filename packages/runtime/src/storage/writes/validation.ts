@@ -143,8 +143,8 @@ export class Validation {
 
   /**
    * Handles `storage.validate` with `withinUs`. Replies with the period in which all these versions were
-   * current, and with the durable versions of the keys. If that period ended too long ago, the run will restart,
-   * so the reply waits until the writes that are pending now are durable.
+   * current, and with the durable versions of the keys. If that period ended too long ago, the run will
+   * restart, so the reply waits until the writes that are pending now are durable.
    */
   onLookBack(
     { reads, withinUs = 0 }: MessageOf<'storage.validate'>,
