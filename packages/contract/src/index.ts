@@ -577,8 +577,6 @@ export {
   prefixOfScan,
 } from './events/query-facts.ts';
 export {
-  type ComparedRow,
-  type ComparedSide,
   isDefinitionPath,
   type Reach,
   reach,
@@ -592,9 +590,13 @@ export {
   REPLAYED_RUNS_DEFAULT,
   type ReplayedRun,
   type ReplayReason,
+} from './http/across-runs.ts';
+export {
+  type ComparedRow,
+  type ComparedSide,
   type RunComparison,
   runComparison,
-} from './http/across-runs.ts';
+} from './events/run-comparison.ts';
 export { compareRuns } from './events/compare-runs.ts';
 export { areEqualValues } from './events/incidental.ts';
 export {

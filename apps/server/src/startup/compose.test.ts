@@ -93,7 +93,7 @@ test('runs a DAG and a function', async () => {
   const single = await server.send('POST', '/api/v1/functions/square/invocations', {
     arguments: { x: 7 },
   });
-  expect(single.json()).toMatchObject({ result: 49, consistency: 'lww' });
+  expect(single.json()).toMatchObject({ result: 49, consistency: 'serializable' });
 });
 
 test('answers with results when there are several sinks, and with the consistency of the DAG', async () => {

@@ -3,7 +3,7 @@
  * (docs/reference/across-runs.md#compare).
  */
 import { outerPathsOf } from '@stormglass/core';
-import type { ComparedRow, ComparedSide, RunComparison } from '../http/across-runs.ts';
+import type { ComparedRow, ComparedSide, RunComparison } from './run-comparison.ts';
 import { PREVIEW_LENGTH_MAX } from './function-events.ts';
 import {
   type Difference,

@@ -1,7 +1,7 @@
 /**
  * A run's inputs and outputs, call by call, in the form in which two runs are compared.
  */
-import type { ComparedRow, ComparedSide } from '../http/across-runs.ts';
+import type { ComparedRow, ComparedSide } from './run-comparison.ts';
 import { droppedWritesOf } from './dropped-writes.ts';
 import { PREVIEW_LENGTH_MAX } from './function-events.ts';
 import type { EventRecord } from './runtime-event.ts';

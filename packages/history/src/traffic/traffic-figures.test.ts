@@ -577,7 +577,8 @@ test('the overview has a row for each DAG, function and trigger, however often i
     { runs: 1, failed: 1 },
   ]);
   expect(functions).toMatchObject([
-    { name: 'f', runs: 0, calls: 7, errors: 0 },
+    // Seven calls are in DAGs, and one is in the run of `g`.
+    { name: 'f', runs: 0, calls: 8, errors: 0 },
     { name: 'g', runs: 1, calls: 8, errors: 2 },
   ]);
   expect(triggers).toMatchObject([{ name: 'door', runs: 2, failed: 1 }]);

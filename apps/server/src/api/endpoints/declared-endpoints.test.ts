@@ -56,7 +56,7 @@ test.each(allLevels)(
 
 test('a refusal keeps what the run has flushed, also where the response could stream', async () => {
   await using shop = await startShop();
-  const base = await shop.serve('order', ORDER, { rollbackOn4xx: true });
+  const base = await shop.serve('order', ORDER, { rollbackOn4xx: true }, { consistency: 'lww' });
   const { headers } = await call(`${base}/order`, postJson({ status: 401 }));
   expect(await shop.get(`invocations/${headers['x-invocation-id']}/effects`)).toMatchObject({
     committed: [{ key: 'refused' }],

@@ -8,6 +8,8 @@ import { startTestCluster } from '../../testkit/test-cluster.ts';
 import { call, endpointsOf, postJson } from '../../testkit/test-endpoints.ts';
 
 const BY_ID = { idempotencyKey: 'request.body.id' };
+/** For the tests that flush, which `serializable` refuses. */
+const LWW = { consistency: 'lww' } as const;
 const isReplayed = ({ headers }) => headers['idempotent-replayed'] === 'true';
 
 const STEPS = `async (steps, cloud) => {
@@ -22,10 +24,15 @@ const STEPS = `async (steps, cloud) => {
 
 test('a success or a write uses up the key, and nothing else does', async () => {
   await using server = await makeTestApp();
-  const base = await endpointsOf(server.send).serve('hook', STEPS, {
-    ...BY_ID,
-    rollbackOn4xx: false,
-  });
+  const base = await endpointsOf(server.send).serve(
+    'hook',
+    STEPS,
+    {
+      ...BY_ID,
+      rollbackOn4xx: false,
+    },
+    LWW,
+  );
   const hook = (id: string, steps: string) => call(`${base}/hook`, postJson({ id, steps }));
   const free = { throw: 500, 'write throw': 500, refuse: 401, garble: 500 };
   for (const [steps, status] of Object.entries(free)) {
@@ -47,7 +54,7 @@ test('with rollbackOn5xx a server error commits nothing', async () => {
   await using server = await makeTestApp();
   const { serve, put, trigger } = endpointsOf(server.send);
   const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
-  const base = await serve('hook', STEPS, { ...BY_ID, rollbackOn5xx: true });
+  const base = await serve('hook', STEPS, { ...BY_ID, rollbackOn5xx: true }, LWW);
   await put('/functions/none', { source: 'export default () => false' });
   // A DAG that may wait is an accepted run, whose answer is always recorded.
   await put('/dags/d', {

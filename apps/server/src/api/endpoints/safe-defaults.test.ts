@@ -57,6 +57,8 @@ test.each([
     const base = await shop.serve(
       'login',
       `async (cloud) => { ${code}; return { statusCode: 401 } }`,
+      {},
+      code.includes('flush') ? { consistency: 'lww' } : {},
     );
     const { status, headers } = await call(`${base}/login`);
     const { error } = await shop.get(`invocations/${headers['x-invocation-id']}`);

@@ -68,7 +68,9 @@ test('before the first chunk a failure is a problem; after it the stream breaks'
   expect((await call(`${base}/g?how=early`)).json).toMatchObject({ status: 500 });
   expect((await call(`${base}/d?how=late`)).text).toMatch(broken('function-failed'));
   expect((await call(`${base}/g?how=large`)).text).toMatch(broken('value-too-large'));
-  const caller = await openStream(`${base}/g?how=conflict`);
+  // At `serializable` the first chunk locks the key, so the put would wait for the stream.
+  await server.trigger('weak', STREAM, { function: 'g', consistency: 'lww' });
+  const caller = await openStream(`${base}/weak?how=conflict`);
   const upstream = await server.upstream();
   await server.put('/keys/k', { value: 7 });
   upstream.end();
@@ -236,37 +238,44 @@ test('a DAG with a wait or several sinks cannot stream, whichever is saved last'
   expect(await text((await openStream(`${base}/t`)).response)).toBe(`data: 1\n\n${END}`);
 });
 
-test('the response of a Worker leaves after its writes, and before the work of waitUntil', async () => {
-  await using server = await startStreams();
-  const source = `export default { async fetch(request, env, { cloud, waitUntil }) {
+test.each(['lww', 'serializable'] as const)(
+  'at %s, the response of a Worker leaves after its writes, and before the work of waitUntil',
+  async (consistency) => {
+    await using server = await startStreams();
+    const source = `export default { async fetch(request, env, { cloud, waitUntil }) {
     const how = new URL(request.url).searchParams.get('how');
     await (how === 'update' ? cloud[how]('own', () => how) : cloud.put('own', how));
     const work = how === 'update' ? cloud.sleep(1) : fetch('${server.mock.url}');
     waitUntil(work.then(() => cloud.put('later', how)));
     return new Response(how === 'stream' ? (async function* () { yield 'o'; yield 'k' })() : 'ok');
   } }`;
-  const base = await server.serve('plain', source);
-  await server.serve('stream', source, STREAM);
-  for (const how of ['plain', 'stream']) {
-    const answer = await call(`${base}/${how}?how=${how}`);
-    expect([answer.text, 'content-length' in answer.headers]).toEqual(['ok', how === 'plain']);
-    expect((await server.get('keys/own')).value).toBe(how);
-    (await server.upstream()).end();
-    expect((await server.ended(answer)).status).toBe('succeeded');
-    expect((await server.get('keys/later')).value).toBe(how);
-  }
-  // Only the run's end can commit an update.
-  expect((await call(`${base}/plain?how=update`)).text).toBe('ok');
-  expect((await server.get('keys/later')).value).toBe('update');
-  // Nor may the work lose its update, which it could not make on a key that is flushed.
-  await server.serve(
-    'count',
-    `export default { async fetch(request, env, { cloud, waitUntil }) {
+    const base = await server.serve('plain', source, {}, { consistency });
+    await server.serve('stream', source, STREAM, { consistency });
+    for (const how of ['plain', 'stream']) {
+      const answer = await call(`${base}/${how}?how=${how}`);
+      expect([answer.text, 'content-length' in answer.headers]).toEqual(['ok', how === 'plain']);
+      expect((await server.get('keys/own')).value).toBe(how);
+      (await server.upstream()).end();
+      expect((await server.ended(answer)).status).toBe('succeeded');
+      expect((await server.get('keys/later')).value).toBe(how);
+    }
+    const updated = await call(`${base}/plain?how=update`);
+    expect([updated.text, (await server.get('keys/own')).value]).toEqual(['ok', 'update']);
+    // Below `serializable`, only the run's end can commit an update, so the response has waited for it.
+    if (consistency === 'serializable') await server.ended(updated);
+    expect((await server.get('keys/later')).value).toBe('update');
+    // Nor may the work lose its update, which it could not make on a key that is flushed.
+    await server.serve(
+      'count',
+      `export default { async fetch(request, env, { cloud, waitUntil }) {
       await cloud.put('hits', 1);
       waitUntil(cloud.sleep(1).then(() => cloud.update('hits', (hits) => hits + 1)));
       return new Response('ok');
     } }`,
-  );
-  await server.ended(await call(`${base}/count`));
-  expect((await server.get('keys/hits')).value).toBe(2);
-});
+      {},
+      { consistency },
+    );
+    await server.ended(await call(`${base}/count`));
+    expect((await server.get('keys/hits')).value).toBe(2);
+  },
+);

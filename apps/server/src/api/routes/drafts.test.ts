@@ -50,7 +50,10 @@ test('[SCHED41] concurrent invocations are real runs that overlap, so they can l
     dag: { nodes: [{ id: 'count', function: 'count' }] },
     functions: [{ name: 'count', source }],
   };
-  const answer = await server.send('POST', '/api/v1/dags/new/concurrent-invocations', { draft });
+  const answer = await server.send('POST', '/api/v1/dags/new/concurrent-invocations', {
+    draft,
+    consistency: 'lww',
+  });
   expect(new Set(answer.json().invocations).size).toBe(2);
   expect(await get(server, '/keys/n')).toMatchObject({ value: 1 });
   const checked = { draft, count: 3, consistency: 'serializable' };

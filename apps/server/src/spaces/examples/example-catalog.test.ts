@@ -138,8 +138,12 @@ test('running an example and moving its nodes do not change it', async () => {
   await (
     await open(server, 'timeline')
   )();
-  const { nodes, edges } = (await server.send('GET', '/api/v1/dags/timeline')).json();
-  await server.send('PUT', '/api/v1/dags/timeline', { nodes: nodes.toReversed(), edges });
+  const { nodes, edges, consistency } = (await server.send('GET', '/api/v1/dags/timeline')).json();
+  await server.send('PUT', '/api/v1/dags/timeline', {
+    nodes: nodes.toReversed(),
+    edges,
+    consistency,
+  });
   expect(await install(server, 'timeline')).toEqual({ dag: 'timeline' });
 });
 

@@ -152,9 +152,11 @@ test.each([{}, { prefer: 'respond-async' }])(
       'pay',
       "async (cloud) => { const n = await cloud.update('n', (last = 0) => last + 1); if (n === 1) await post('slow') }",
     );
+    // Only a run at a weaker level writes a key that another run has locked.
+    await define('overtake', "(cloud) => cloud.put('n', 5)", { consistency: 'lww' });
     const called = sendOnly('POST', '/api/v1/functions/pay/invocations', {}, headers);
     const response = await arrived('/slow');
-    await sendOnly('PUT', '/api/v1/keys/n', { value: 5 });
+    await sendOnly('POST', '/api/v1/functions/overtake/invocations', {});
     response.end();
     const { invocation } = (await called).json();
     await settled();

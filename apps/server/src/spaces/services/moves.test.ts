@@ -100,10 +100,10 @@ test('a renamed node keeps its arguments, and a renamed wait answers to its old 
 });
 
 test('a renamed node keeps its keys', async () => {
-  const { define, order, put, move, resume, send, sent } = await start();
+  const { define, order, put, move, resume, send, sent, find } = await start();
   await define(
     'ship',
-    "async (x, cloud) => { await post(cloud.invocation.key); throw new Error('down') }",
+    'async (x, cloud) => { const { key } = cloud.invocation; await post(key); throw new Error(key) }',
   );
   const id = await order();
   await resume(id, 'review');
@@ -113,7 +113,12 @@ test('a renamed node keeps its keys', async () => {
   expect(await move({ renamed: { ship: 'send' } })).toMatchObject({ moved: [retry.invocation] });
   await send('DELETE', 'holds/all');
   const key = sent()[2];
-  expect(sent()).toEqual(['take/a', 'step/a', key, key]);
+  // The retry makes the same request, and so gets the recorded response.
+  expect(sent()).toEqual(['take/a', 'step/a', key]);
+  expect((await find(retry.invocation)).error).toMatchObject({
+    type: 'function-failed',
+    detail: expect.stringContaining(String(key)),
+  });
 });
 
 const NEW = { id: 'check', function: 'step' };

@@ -131,7 +131,7 @@ test('a chain grows no longer by a note that comes twice before its run is accep
     await cloud.flush();
     await cloud.sleep(10);
   }`;
-  await put('functions/loop', { source });
+  await put('functions/loop', { source, consistency: 'lww' });
   await put('triggers/t', { function: 'loop', key: { prefix: 'n' } });
   await put('keys/n', { value: 0 });
   const chain = Array.from({ length: START_LIMITS.depthMax }, () => 'succeeded');

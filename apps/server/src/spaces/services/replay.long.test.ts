@@ -13,6 +13,8 @@ import { startTestMachines } from '../../testkit/test-machines.ts';
 
 const FUNCTION = '/api/v1/functions/f';
 const ASYNC = { prefer: 'respond-async' };
+/** Without it, a restart stops where it would send another request in place of an answered one. */
+const SENDS = { onMismatch: 'send' };
 const MEGABYTE = 1024 * 1024;
 const until = <T>(check: () => T) => vi.waitUntil(check, { interval: 2 });
 
@@ -56,8 +58,15 @@ async function start(body: string, restarts?: TestApp, service = new Service()) 
   return { ...server, service };
 }
 
-const accept = async ({ send }: Pick<TestApp, 'send'>): Promise<string> =>
-  (await send('POST', `${FUNCTION}/invocations`, {}, ASYNC)).json().invocation;
+/** A put at `lww`, which does not wait for the key's lock as the keys API does. */
+async function overwrite({ send }: Pick<TestApp, 'send'>, key: string, value: unknown) {
+  const source = 'export default (key, value, cloud) => cloud.put(key, value)';
+  await send('PUT', '/api/v1/functions/overwrite', { source, consistency: 'lww' });
+  await send('POST', '/api/v1/functions/overwrite/invocations', { arguments: { key, value } });
+}
+
+const accept = async ({ send }: Pick<TestApp, 'send'>, body = {}): Promise<string> =>
+  (await send('POST', `${FUNCTION}/invocations`, body, ASYNC)).json().invocation;
 
 const resultOf = async ({ send }: Pick<TestApp, 'send'>, id: string): Promise<unknown> => {
   const { result, error } = (await send('GET', `/api/v1/invocations/${id}?wait=30000`)).json();
@@ -82,7 +91,7 @@ test('[FETCH1] a new attempt gets the recorded responses, and waits for one in p
     const both = Object.fromEntries(await Promise.all(names.map(named)));
     return [same, both, await post('new', { body: attempt }), await post('held'), cloud.invocation]`);
   const { service } = server;
-  const id = await accept(server);
+  const id = await accept(server, SENDS);
   await until(() => service.sent.length === 6);
   await replaceWorker(server.cluster);
   await until(() => service.sent.length === 7);
@@ -111,10 +120,10 @@ test('[FETCH9] [FETCH10] a run that plain writes overtake is marked, and gives u
   const { service, send } = server;
   const overtake = async (requests: number): Promise<void> => {
     await until(() => service.sent.length === requests);
-    await send('PUT', '/api/v1/keys/count', { value: 100 * requests });
+    await overwrite(server, 'count', 100 * requests);
     service.release();
   };
-  const id = await accept(server);
+  const id = await accept(server, SENDS);
   for (let requests = 1; requests <= 12; requests += 1) await overtake(requests);
   expect(await resultOf(server, id)).toMatchObject({ status: 503, key: 'count' });
   const { events } = (await send('GET', `/api/v1/invocations/${id}/trace`)).json();
@@ -126,7 +135,8 @@ test('[FETCH9] [FETCH10] a run that plain writes overtake is marked, and gives u
     { id: 'pause', wait: {} },
   ];
   await send('PUT', '/api/v1/dags/d', { nodes, edges: [{ from: 'f', to: 'pause' }] });
-  const waiting = (await send('POST', '/api/v1/dags/d/invocations', {}, ASYNC)).json().invocation;
+  const waiting = (await send('POST', '/api/v1/dags/d/invocations', SENDS, ASYNC)).json()
+    .invocation;
   await overtake(13);
   await until(() => service.sent.length === 14);
   service.release();
@@ -161,7 +171,7 @@ test('a run that paid before a restart is marked, though it sends nothing afterw
   const { service } = first;
   const id = await accept(first);
   await until(() => service.sent.length === 2);
-  await first.send('PUT', '/api/v1/keys/closed', { value: true });
+  await overwrite(first, 'closed', true);
   const second = await start('', first, service);
   expect(await resultOf(second, id)).toBe('closed');
   const { events } = (await second.send('GET', `/api/v1/invocations/${id}/trace`)).json();
@@ -175,7 +185,7 @@ test('a part that has the text of the boundary makes a request new', async () =>
     const amount = 10 ** cloud.invocation.attempt;
     return [await post('pay', { headers, body: '--0 ' + amount + ' --0--' }), await post('held')]`);
   const { service } = server;
-  const id = await accept(server);
+  const id = await accept(server, SENDS);
   await until(() => service.sent.length === 2);
   await replaceWorker(server.cluster);
   service.release();
@@ -275,9 +285,9 @@ test('a marked call of any machine is in To do, also under the next controller, 
     const count = await cloud.update('count', (last = 0) => last + 1);
     await post(count === 1 ? 'held' : 'again');`);
   await send('PUT', FUNCTION, source);
-  const called = send('POST', `${FUNCTION}/invocations`, {});
+  const called = send('POST', `${FUNCTION}/invocations`, SENDS);
   await until(() => service.sent.length === 1);
-  await send('PUT', '/api/v1/keys/count', { value: 5 });
+  await overwrite(second!, 'count', 5);
   service.release();
   const { invocation } = (await called).json();
   const toDo = async () => (await send('GET', '/api/v1/invocations/groups?with=succeeded')).json();

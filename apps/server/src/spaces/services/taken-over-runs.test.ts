@@ -30,7 +30,7 @@ test.each([
   const first = await start();
   await first.send('PUT', 'secrets/K', secret(VALUE));
   await first.send('PUT', 'functions/undo', { source: UNDO });
-  await first.send('PUT', 'functions/book', { source: BOOK });
+  await first.send('PUT', 'functions/book', { source: BOOK, consistency: 'lww' });
   const nodes = [{ id: 'book', function: 'book' }];
   await first.send('PUT', 'dags/order', { nodes, edges: [], onFailure: { function: 'undo' } });
   const body = { arguments: { book: { token: VALUE } } };

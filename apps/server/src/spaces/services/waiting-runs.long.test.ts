@@ -1102,7 +1102,11 @@ test('effects follow flushes, handled failures and dry runs', async () => {
   };
   const nodes = [CHECKOUT.nodes[0], { id: 'pay', function: 'pay' }];
   const edges = CHECKOUT.edges.slice(1, 2);
-  await register('dags/d', { nodes: [{ id: 'hold', function: 'pay' }], edges: [] });
+  await register('dags/d', {
+    nodes: [{ id: 'hold', function: 'pay' }],
+    edges: [],
+    consistency: 'lww',
+  });
   expect(await keysOf({ flushes: true })).toEqual([['paid'], ['sold']]);
   await register('dags/d', {
     nodes: [...nodes, { id: 'undo', function: 'count' }],

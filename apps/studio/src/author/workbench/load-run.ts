@@ -17,7 +17,7 @@ import {
 import { listNewestRuns } from '../../base/backend/last-run.ts';
 import type { Backend } from '../../base/backend/backend.ts';
 import { loadPastRun } from '../../base/backend/past-run.ts';
-import { runOfCard } from '../../base/dag-picture/invoked-calls.ts';
+import { runOfCard } from '../../base/document/invoked-calls.ts';
 
 export interface NodeOfRun {
   readonly record: InvocationStatus;

@@ -6,7 +6,7 @@ import { withBreaks } from '../ui/with-breaks.tsx';
 import { hasRows, type NodeForm } from './arrange.ts';
 import { BlockIcon, Sentence } from '../blocks/Sentence.tsx';
 import type { BlockSentence } from '../blocks/sentence.ts';
-import { cardNameOf } from './invoked-calls.ts';
+import { cardNameOf } from '../document/invoked-calls.ts';
 import styles from './NodeCard.module.css';
 
 export interface NodeLook {

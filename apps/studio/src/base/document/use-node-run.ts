@@ -15,7 +15,7 @@ import {
 } from './document-store.ts';
 import { toDagBody } from './document.ts';
 import { isRecord } from './stored-document.ts';
-import { isInvokedCard, runOfCard } from '../dag-picture/invoked-calls.ts';
+import { isInvokedCard, runOfCard } from './invoked-calls.ts';
 import { idsOverTime } from './node-renames.ts';
 
 /** The node may have been renamed in the editor since it ran. */

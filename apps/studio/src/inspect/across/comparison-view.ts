@@ -1,7 +1,7 @@
 /** Arranges the rows of a comparison by call, and folds away what has nothing to tell. */
 import type { ComparedRow, ComparedSide, RunComparison } from '@stormglass/contract';
 import { outerPathsOf } from '@stormglass/core';
-import { cardNameOf } from '../../base/dag-picture/invoked-calls.ts';
+import { cardNameOf } from '../../base/document/invoked-calls.ts';
 import {
   callNameOf,
   fieldNameOf,

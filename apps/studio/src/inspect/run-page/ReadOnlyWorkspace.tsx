@@ -19,7 +19,7 @@ import { sentenceOf } from '../../base/blocks/sentence.ts';
 import { useShownNode } from '../../base/run/marks/use-shown-node.ts';
 import panel from '../../author/panel/Panel.module.css';
 import styles from './Run.module.css';
-import { withInvokedCalls } from '../../base/dag-picture/invoked-calls.ts';
+import { withInvokedCalls } from '../../base/document/invoked-calls.ts';
 import { useSameJson } from '../../base/ui/use-same-json.ts';
 
 export interface Program {

@@ -27,7 +27,7 @@ import { takesEdge } from '../../base/text/flow-texts.ts';
 import { durationText } from '../../base/text/format-amount.ts';
 import { callWord } from '../../base/text/status-words.ts';
 import type { RunTime } from './time/run-time.ts';
-import { isInvokedCard, runOfCard } from '../../base/dag-picture/invoked-calls.ts';
+import { isInvokedCard, runOfCard } from '../../base/document/invoked-calls.ts';
 
 const TONES: Partial<Record<NodeRun['status'], 'bad' | 'on' | 'off'>> = {
   failed: 'bad',

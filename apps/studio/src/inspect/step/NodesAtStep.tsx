@@ -26,7 +26,7 @@ import {
   isInvokedCard,
   runOfCard,
   withInvokedCalls,
-} from '../../base/dag-picture/invoked-calls.ts';
+} from '../../base/document/invoked-calls.ts';
 
 interface NodesAtStepProps {
   readonly dag: ShownDag;

@@ -1,6 +1,6 @@
 /** The words for the rows of a comparison, which the comparison's page and the replay of a draft share. */
 import type { ComparedRow, ComparedSide } from '@stormglass/contract';
-import { cardNameOf } from '../../dag-picture/invoked-calls.ts';
+import { cardNameOf } from '../../document/invoked-calls.ts';
 
 const VALUE_LENGTH_MAX = 28;
 

@@ -3,7 +3,11 @@
  */
 import type { EventRecord, NodeRun } from '@stormglass/contract';
 import { type DagEdge, type DagNode, topNodeOf } from '@stormglass/core';
-import type { ShownDag } from './use-drawing.ts';
+
+interface Graph {
+  readonly nodes: readonly DagNode[];
+  readonly edges: readonly DagEdge[];
+}
 
 /** A function that invokes in a loop would fill the canvas. Its own card counts all of its calls. */
 const CALLS_PER_NAME_MAX = 3;
@@ -11,7 +15,7 @@ const CARDS_MAX = 24;
 
 const CALLEE = /^(?<caller>[^/[]+)\/[^/[]+\[(?<count>\d+)\]$/u;
 
-export function withInvokedCalls<Dag extends ShownDag>(
+export function withInvokedCalls<Dag extends Graph>(
   dag: Dag,
   records: readonly EventRecord[],
 ): Dag {
@@ -73,7 +77,7 @@ const isAtOrBelow = (path: string, outer: string): boolean =>
   path === outer || (path.startsWith(outer) && '/['.includes(path.charAt(outer.length)));
 
 /** The card that shows an event at this path. */
-export const cardOfPath = ({ nodes }: Pick<ShownDag, 'nodes'>, path: string): string =>
+export const cardOfPath = ({ nodes }: Pick<Graph, 'nodes'>, path: string): string =>
   nodes.findLast(({ id }) => isInvokedCard(id) && isAtOrBelow(path, id))?.id ?? topNodeOf(path);
 
 const parts = new WeakMap<NodeRun, Map<string, NodeRun>>();
