@@ -73,7 +73,9 @@ test('stormglass.d.ts declares each member of cloud as its row says', async () =
     .replace(/(?<=interface Lattices \{\n).*?(?=^ {2}\})/msu, () =>
       declarationsOf(latticeMembers, '    '),
     );
-  expect(expected).toContain('get<T = Cloud.Value>(key: string): Promise<T | undefined>;');
+  expect(expected).toContain(
+    'get<T = Cloud.Value>(key: string, options?: { shared?: boolean }): Promise<T | undefined>;',
+  );
   expect(expected).toContain('counter(amount: number): Cloud.Lattice;');
   await expect(expected).toMatchFileSnapshot(FILE);
 });
