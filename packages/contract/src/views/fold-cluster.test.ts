@@ -67,6 +67,13 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
     ...ofNode,
     because: name,
   }),
+  'function.deferred': fc.record({
+    kind: fc.constant('function.deferred'),
+    ...ofNode,
+    operation: fc.constantFrom('start', 'resume', 'cancel'),
+    target: name,
+    arguments: fc.constant({}),
+  }),
   'function.retried': fc.record({
     kind: fc.constant('function.retried'),
     ...ofNode,
