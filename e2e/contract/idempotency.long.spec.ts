@@ -14,7 +14,7 @@ test('requests take effect once over crashes', async ({ ownServer }) => {
   await test.step('the answer outlives every process', async () => {
     await api.putFunction('add', ADD);
     await api.putFunction('read', READ);
-    await api.putFunction('fail', FAIL);
+    await api.putFunction('fail', FAIL, { consistency: 'lww' });
     const requests = ['add', 'read', 'fail'].map((name) => {
       const args = name === 'add' ? { key: 'count', n: 2 } : { key: 'count' };
       return () => idempotent(api, name, args, `the ${name}`.replace(' ', '-'));

@@ -100,7 +100,7 @@ test('an invalid key is refused, and nothing runs', async ({ api, unique }) => {
 
 test('a failed invocation is replayed, a refused request is not', async ({ api, unique }) => {
   const [fail, late, count, key] = [unique('fail'), unique('late'), unique('count'), unique('key')];
-  await api.putFunction(fail, FAIL);
+  await api.putFunction(fail, FAIL, { consistency: 'lww' });
   const first = await idempotent<Problem>(api, fail, { key: count }, key);
   expect(first.body).toMatchObject({ status: 422, type: 'function-failed' });
   const again = await idempotent<Problem>(api, fail, { key: count }, key);

@@ -6,6 +6,7 @@ import { cloudMembers, latticeMembers } from '@stormglass/core';
 import { expect, test } from '../fixtures/shared-server-fixture.ts';
 import { sectionsOf } from '../drivers/manual-page.ts';
 const SHOWN_RESULT = /\n\/\/ → (?<json>.+)$/u;
+const STATED_LEVEL = /^\/\/ Run this at the level lww\./u;
 
 test('every member of cloud has a row in the table, and a section with the row’s example', async ({
   api,
@@ -76,7 +77,8 @@ test('the examples of cloud return what the page shows', async ({ api, unique })
   const check = async ({ heading, code, name }: (typeof examples)[number]) => {
     const shown = SHOWN_RESULT.exec(code)?.groups?.['json'];
     expect(shown, `the example of ${heading} ends with its result`).toBeDefined();
-    const options = heading.includes('siblings') ? afterBoth : {};
+    const consistency = STATED_LEVEL.test(code) ? 'lww' : undefined;
+    const options = heading.includes('siblings') ? afterBoth : ({ consistency } as const);
     expect((await api.invokeFunction(name, {}, options)).result, heading).toEqual(
       JSON.parse(shown!),
     );

@@ -256,6 +256,7 @@ test('flush commits what was written so far', async ({ api, unique }) => {
       await cloud.put(key + ':late', 'never')
       throw new Error('after the flush')
     }`,
+    { consistency: 'lww' },
   );
   expect((await api.http.invokeFunction(name, { key })).status).toBe(422);
   expect((await api.key(key)).value).toBe('flushed');
@@ -275,6 +276,7 @@ test('calls that fail after a flush and a further write do not lengthen the vers
       await cloud.merge(key, cloud.lattice.counter(100))
       throw new Error('late')
     }`,
+    { consistency: 'lww' },
   );
   for (let call = 0; call < 20; call += 1) {
     await expect(api.invokeFunction(name, { key })).rejects.toThrow('late');
@@ -331,7 +333,7 @@ test('a value expires, and a function lists the keys that are left', async ({ ap
   expect(refused).toMatchObject({ problem: { type: 'invalid-request' } });
 });
 
-test('at serializable, forty buyers get ten items', async ({ api, unique }) => {
+test('by default, forty buyers get ten items', async ({ api, unique }) => {
   const [buy, stock] = [unique('buy'), unique('stock')];
   await api.putFunction(
     buy,
@@ -342,9 +344,7 @@ test('at serializable, forty buyers get ten items', async ({ api, unique }) => {
     }`,
   );
   const answers = await Promise.all(
-    Array.from({ length: 40 }, () =>
-      api.invokeFunction(buy, { key: stock }, { consistency: 'serializable' }),
-    ),
+    Array.from({ length: 40 }, () => api.invokeFunction(buy, { key: stock })),
   );
   const bought = answers.map(({ result }) => Number(result)).filter((left) => left > 0);
   expect(bought.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);

@@ -25,6 +25,7 @@ test('the figures are those of the callers, and stay in their space', async ({
     await client.putDag('shop', {
       nodes: ['parse', 'take'].map((id) => ({ id, function: id })),
       edges: [{ from: 'parse', to: 'take', parameter: 'n' }],
+      consistency: 'lww',
     });
   }
   await api.putKey('stock', 100);

@@ -198,7 +198,7 @@ test('a session orders concurrent calls and keeps its token through failures', a
   await expect(session.invokeFunction('f', { arguments: { x: 1n } })).rejects.toThrow(TypeError);
   await Promise.all([session.invokeFunction('f'), session.invokeDag('d'), session.invokeDag('d')]);
   expect(await Promise.all(requests.map((request) => request.json()))).toEqual(
-    ['a', 'b', 'b'].map((token) => ({ consistency: 'causal', session: token })),
+    ['a', 'b', 'b'].map((token) => ({ session: token })),
   );
   expect(session.token).toBe('c');
 });

@@ -112,6 +112,7 @@ async function run(context: Context): Promise<Result> {
   for (const name of ['pushSum', 'gather'])
     await api.putDag(name, {
       nodes: members.map(({ id }) => ({ id, function: name })),
+      consistency: 'lww',
     });
   const redis = await context.contestant(REDIS, 'redis-functions');
   const plans = await findPlans(api);

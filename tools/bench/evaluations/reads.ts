@@ -54,7 +54,7 @@ async function enter(
   const reading = (reads: number): Contestant =>
     checkedPost(pool, {
       name,
-      request: { path, body: { arguments: { first: keyOf(0), reads } } },
+      request: { path, body: { arguments: { first: keyOf(0), reads }, consistency: 'lww' } },
       expected: keyOf(reads),
     });
   return { name, reading };

@@ -29,7 +29,7 @@ interface StormglassStore extends Store {
 
 export const STORAGE_NODES = 3;
 
-const untraced = { trace: 'off' } as const;
+const untraced = { trace: 'off', consistency: 'lww' } as const;
 
 const throughFunctions = (name: string, api: ApiClient): Store => ({
   name,

@@ -152,6 +152,7 @@ function dagOf(saves: Way['saves'], waitMs: number, prefix = ''): DagBody {
       { from: 'discount', to: 'hold' },
       { from: 'hold', to: 'ship' },
     ],
+    ...(saves === 'flushes' && { consistency: 'lww' }),
   };
 }
 

@@ -105,7 +105,7 @@ export const requests = {
   /** Both functions put their result at a random key: two keys, one commit. */
   storedComposition: (options: Options = {}): BenchRequest => {
     const drawKey = (): string =>
-      `${options.consistency ?? 'lww'}/${Math.floor(Math.random() * STORED_KEYS)}`;
+      `${options.consistency ?? 'default'}/${Math.floor(Math.random() * STORED_KEYS)}`;
     return {
       path: '/api/v1/dags/kept-composition/invocations',
       body: () => ({

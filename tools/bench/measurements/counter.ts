@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- counter`: the README's first example, `cloud.update` of one key, with 1 and 32 clients,
+ * `npm run bench -- counter`: `cloud.update` of one key, with 1 and 32 clients,
  * beside PostgreSQL and Durable Objects. The sides take turns, and every count is checked.
  *
  *     npm run bench -- counter --against FOLDER   also beside another checkout; may be repeated

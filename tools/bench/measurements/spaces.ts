@@ -88,6 +88,7 @@ async function loop(
       await own.putFunction('read', `${source} // ${round}`);
       await own.putDag('greet', {
         nodes: Array.from({ length: nodes }, (_, index) => ({ id: `n${index}`, function: 'read' })),
+        consistency: 'lww',
       });
       await own.invokeDag('greet').catch((error: unknown) => {
         if (!hasStatus(error, 503, 504)) throw error;
