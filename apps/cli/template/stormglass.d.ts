@@ -7,16 +7,20 @@
 interface Cloud {
   /**
    * The value at this session’s consistency level, or undefined when absent. A list of keys is read
-   * in one round trip.
+   * in one round trip. With shared, the run promises not to write the key, so runs that read it
+   * before a request do not wait for each other.
    * @example await cloud.get(['price:tea', 'price:milk'])
    */
-  get<T = Cloud.Value>(key: string): Promise<T | undefined>;
+  get<T = Cloud.Value>(key: string, options?: { shared?: boolean }): Promise<T | undefined>;
   /**
    * The value at this session’s consistency level, or undefined when absent. A list of keys is read
-   * in one round trip.
+   * in one round trip. With shared, the run promises not to write the key, so runs that read it
+   * before a request do not wait for each other.
    * @example await cloud.get(['price:tea', 'price:milk'])
    */
-  get<T = Cloud.Value>(keys: readonly string[]): Promise<(T | undefined)[]>;
+  get<T = Cloud.Value>(
+    keys: readonly string[], options?: { shared?: boolean },
+  ): Promise<(T | undefined)[]>;
   /**
    * Every concurrent value of a key; one element when there is no conflict.
    * @example await cloud.siblings('cart:ann')

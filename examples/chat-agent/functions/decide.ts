@@ -4,7 +4,7 @@ import { chatKey, type Conversation, isId, NOT_FOUND, refusal } from '../lib/con
 export default async function decide(chat: unknown, run: unknown, ok: unknown, cloud: Cloud) {
   if (!isId(chat)) return NOT_FOUND;
   if (typeof ok !== 'boolean') return refusal(400, '"ok" is true or false.');
-  // The trigger's level is `serializable`, so this read is never older than the page.
+  // The default level is `serializable`, so this read is never older than the page.
   const approval = (await cloud.get<Conversation>(chatKey(chat)))?.approval;
   if (approval === undefined || approval.run !== run)
     return refusal(409, 'That question is no longer open.');

@@ -41,7 +41,7 @@ export interface TestCloudOptions {
   signal?: AbortSignal;
   /** Takes the lines of `cloud.log`, which otherwise go to standard error. */
   log?: (level: string, text: string) => void;
-  /** The level whose refusals apply; `lww` by default. */
+  /** The level whose refusals apply; `serializable` by default. */
   consistency?: Level;
   /** An earlier cloud. This one is the next call, with the same keys and options. */
   after?: Cloud;

@@ -48,6 +48,8 @@ export function Welcome({ shop }: { readonly shop: Example }) {
           {isOpening ? 'Setting it up…' : 'Run this shop for real'}
         </AriaButton>
         <p>
+          It runs at Causal on purpose: the default loses no update.
+          <br />
           Four callers buy tea for 30 seconds.
           <br />
           It writes keys under <code>shop:</code>

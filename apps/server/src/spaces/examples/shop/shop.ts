@@ -24,8 +24,8 @@ export const shop: ExampleDefinition = {
   id: 'shop',
   title: 'Shop under traffic',
   summary:
-    'Four callers order tea at the same time. Start the traffic and watch: the caches warm up, every run ' +
-    'succeeds, and yet most updates of the stock are lost. Then repair it.',
+    'This shop runs at Causal on purpose: the default level would lose none of its updates. Four callers ' +
+    'order tea, every run succeeds, and yet most updates of the stock are lost. Watch, and then repair it.',
   dag: 'shop',
   arguments: { order: { number: 1 } },
   traffic: { order: { number: '{n}' } },
