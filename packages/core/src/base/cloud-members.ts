@@ -292,7 +292,3 @@ export const cloudRequests = Object.values(requestingMembers).flatMap((member) =
 );
 
 export const isMethod = ({ type }: CloudMember): boolean => type.startsWith('(');
-
-/** The error of a write that breaks the promise of `cloud.get(key, { shared: true })`. */
-export const writeOfSharedKey = (key: string): string =>
-  `The run has read ${JSON.stringify(key)} with the option shared, so it cannot write that key. Read it without that option.`;

@@ -91,15 +91,17 @@ test('runs that post the time and then update one key send one request each', as
   await app.define(
     'post',
     `async (cloud) => {
-      await fetch('SERVICE/held', { method: 'POST', body: [Date.now(), Math.random(), crypto.randomUUID()].join() });
-      await cloud.put('n', ((await cloud.get('n')) ?? 0) + 1);
+      await fetch('SERVICE/', { method: 'POST', body: [Date.now(), Math.random(), crypto.randomUUID()].join() });
+      const n = (await cloud.get('n')) ?? 0;
+      await fetch('SERVICE/held');
+      await cloud.put('n', n + 1);
     }`,
   );
   const running = many(6, () => app.run('post'));
   await app.whenHeld(6);
   app.release();
   expect((await running).some(({ attempts }) => attempts > 1)).toBe(true);
-  expect([app.received.length, await app.valueOf('n')]).toEqual([6, 6]);
+  expect([app.received.filter(Boolean).length, await app.valueOf('n')]).toEqual([6, 6]);
 });
 
 test.each([

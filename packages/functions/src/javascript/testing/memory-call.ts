@@ -101,8 +101,7 @@ export class MemoryCall {
       (isUpdate && request.type === 'put' ? keys.refusalOfUpdate(request.key) : undefined);
     if (refusal !== undefined) return doneOr(refusal);
     const isWrite = request.type === 'put' || request.type === 'merge' || request.type === 'delete';
-    if (isWrite && run.sharedKeys.has(request.key))
-      return { status: 'misused', detail: writeOfSharedKey(request.key) };
+    if (isWrite && run.sharedKeys.has(request.key)) return doneOr(writeOfSharedKey(request.key));
     switch (request.type) {
       case 'get': {
         if (request.isShared === true) for (const key of request.keys) run.sharedKeys.add(key);

@@ -938,7 +938,7 @@ function noteShared(local: LocalAttempt, request: CloudRequest): CloudReply | un
     for (const key of request.keys) (local.sharedKeys ??= new Set()).add(key);
   const isWrite = request.type === 'put' || request.type === 'delete' || request.type === 'merge';
   if (!isWrite || local.sharedKeys?.has(request.key) !== true) return undefined;
-  return { status: 'misused', detail: writeOfSharedKey(localName(request.key)) };
+  return doneOr(writeOfSharedKey(localName(request.key)));
 }
 
 const isLong = (text: EncodedValue | undefined): text is EncodedValue =>

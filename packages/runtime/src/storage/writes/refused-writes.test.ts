@@ -198,9 +198,12 @@ test('[STO16] a recorded commit waits for room, and keeps its prepared writes me
   disks.b.failingSaves = 1;
   commit({ a: set('w'), b: set('w') });
   expect(await answers()).toEqual([]);
-  expect(await client.put('b', '1')).toMatchObject({ failure: { type: 'lattice-mismatch' } });
+  const put = client.put('b', '1');
+  await turn();
   stage.advance(REQUEST_RETRY_MS);
   expect(await answers()).toEqual(['made']);
+  stage.advance(1);
+  expect(await put).toMatchObject({ failure: { type: 'lattice-mismatch' } });
   expect(await keys()).toEqual(['a', 'b']);
 });
 
