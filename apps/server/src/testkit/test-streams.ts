@@ -21,9 +21,9 @@ export async function startStreams(options?: Parameters<typeof makeTestApp>[0]) 
   const get = async (path: string) => (await server.send('GET', `/api/v1/${path}`)).json();
   return {
     ...{ ...server, ...endpoints, mock, get },
-    serve: async (name: string, code: string, http = {}) => {
+    serve: async (name: string, code: string, http = {}, settings = {}) => {
       const source = code.includes('export ') ? code : `export default ${code}`;
-      await endpoints.put(`/functions/${name}`, { source, timeoutMs: 60_000 });
+      await endpoints.put(`/functions/${name}`, { source, timeoutMs: 60_000, ...settings });
       return endpoints.trigger(name, http);
     },
     upstream: async (): Promise<ServerResponse> => {

@@ -68,11 +68,11 @@ test('before the first chunk a failure is a problem; after it the stream breaks'
   expect((await call(`${base}/g?how=early`)).json).toMatchObject({ status: 500 });
   expect((await call(`${base}/d?how=late`)).text).toMatch(broken('function-failed'));
   expect((await call(`${base}/g?how=large`)).text).toMatch(broken('value-too-large'));
-  // At `serializable` the first chunk locks the key, so the put would wait for the stream.
-  await server.trigger('weak', STREAM, { function: 'g', consistency: 'lww' });
-  const caller = await openStream(`${base}/weak?how=conflict`);
+  // The first chunk locks the key, and only a put at a weaker level does not wait for that lock.
+  await server.serve('overtake', "(cloud) => cloud.put('k', 7)", {}, { consistency: 'lww' });
+  const caller = await openStream(`${base}/g?how=conflict`);
   const upstream = await server.upstream();
-  await server.put('/keys/k', { value: 7 });
+  await call(`${base}/overtake`);
   upstream.end();
   expect(await caller.until()).toMatch(broken('stream-broken'));
   const raw = `async (cloud) => {

@@ -113,7 +113,7 @@ test('[FETCH1] a new attempt gets the recorded responses, and waits for one in p
   expect(warnings).toEqual([{ host: 'a.example' }]);
 });
 
-test('[FETCH9] [FETCH10] a run that plain writes overtake is marked, and gives up', async () => {
+test('[FETCH9] [FETCH10] a run that plain writes overtake gives up, and is marked if it continues', async () => {
   const server = await start(`
     const count = await cloud.update('count', (last = 0) => last + 1);
     await post('held', { body: count });`);
@@ -126,9 +126,11 @@ test('[FETCH9] [FETCH10] a run that plain writes overtake is marked, and gives u
   const id = await accept(server, SENDS);
   for (let requests = 1; requests <= 12; requests += 1) await overtake(requests);
   expect(await resultOf(server, id)).toMatchObject({ status: 503, key: 'count' });
-  const { events } = (await send('GET', `/api/v1/invocations/${id}/trace`)).json();
-  expect(events.filter(({ kind }: { kind: string }) => kind === 'log')).toMatchObject([
-    { level: 'warn', repeatedRequest: { host: 'a.example', key: 'count' } },
+  // The failed run is in To do, and leaves its requests to its retry.
+  await server.settled();
+  expect((await send('GET', '/api/v1/invocations/groups')).json()).toMatchObject({ failed: 1 });
+  expect((await send('GET', `/api/v1/invocations/${id}/effects`)).json().requests).toMatchObject([
+    { count: 12 },
   ]);
   const nodes = [
     { id: 'f', function: 'f' },
@@ -146,6 +148,9 @@ test('[FETCH9] [FETCH10] a run that plain writes overtake is marked, and gives u
   await send('POST', `/api/v1/invocations/${waiting}/resume`, { node: 'pause' });
   await server.settled();
   expect(await run()).toMatchObject({ status: 'succeeded', attempts: 2 });
+  expect((await run()).needsPerson).toMatchObject([
+    { type: 'repeated-request', message: expect.stringContaining('a.example') },
+  ]);
 });
 
 test('[FETCH2, FETCH3] an accepted invocation keeps its responses over a restart, up to 1 MB', async () => {
