@@ -66,7 +66,11 @@ test('a controller that stops hands over while its call runs, and the call keeps
   const controller = await cluster.controller();
   const id = await cluster.idOf(controller);
   const api = cluster.api(cluster.machines.indexOf(controller) + 1);
-  await api.putFunction('turn', UNTIL_MESSAGE, { timeoutMs: 60_000, limits: [{ concurrent: 1 }] });
+  await api.putFunction('turn', UNTIL_MESSAGE, {
+    consistency: 'lww',
+    timeoutMs: 60_000,
+    limits: [{ concurrent: 1 }],
+  });
   const call = (name: string, headers = {}) =>
     api.http.send<{ invocation: string }>(
       'POST',

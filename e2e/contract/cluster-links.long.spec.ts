@@ -134,7 +134,7 @@ test('a long value that another machine has replaced is found immediately', asyn
 test('functions on two machines exchange messages, until one machine dies', async () => {
   const [controller, second, third] = await machinesInOrder();
   const [talker, listener] = [new ApiDriver(second.url), new ApiDriver(third.url)];
-  await talker.putFunction('listen', LISTEN, { timeoutMs: 60_000 });
+  await talker.putFunction('listen', LISTEN, { consistency: 'lww', timeoutMs: 60_000 });
   await talker.putFunction('talk', TALK);
   const listen = async (key: string) => {
     const ended = listener.invokeFunction('listen', { key }).catch(() => undefined);

@@ -185,7 +185,7 @@ test("Node's cryptography refuses a placeholder, and nothing else", () => {
 });
 
 test('a cloud after another has its keys, and an invocation of its own', async () => {
-  const first = testCloud({ invocation: { id: 'order.1', node: 'pay' } });
+  const first = testCloud({ consistency: 'lww', invocation: { id: 'order.1', node: 'pay' } });
   await first.update('n', () => 1);
   // The retry keeps the start time of its run, though the clock has moved on.
   while (Date.now() <= Date.parse(first.invocation.startedAt));
