@@ -132,8 +132,9 @@ test('[LEAVE5] a worker is killed while its run reads a stream, and a first chun
   const id = await api.startFunction('reads');
   await expect.poll(() => service.ledger.length).toBe(2);
   await api.http.send('POST', `/api/v1/cluster/workers/${service.ledger[1]?.split('/')[2]}/kill`);
-  expect(await api.awaitInvocation(id)).toMatchObject({ result: 'data: a\n\ndata: b\n\n' });
-  expect(await reportOf(api, id)).toEqual({ status: 'succeeded', isMarked: true, posts: [2] });
+  // The service has acted, and a part of its response is gone.
+  expect(await api.awaitInvocation(id)).toMatchObject({ error: { type: 'retry-does-not-fit' } });
+  expect(service.count('POST /model')).toBe(1);
 
   // Beside calls that wait, a new function would get a time slice.
   await api.putFunction('waits', 'export default (cloud) => cloud.recv()', LIMITS);

@@ -12,6 +12,7 @@ test.each(['element', 'élément', '元素😀'])(
     const reserve = vi.fn<(bytes: number) => undefined>();
     const codec = { encode: vi.fn<() => never>(), decode: vi.fn<() => never>() };
     const admission = new WriteAdmission({
+      clock: { nowUs: () => 0, wallMs: () => 0 },
       store: { ...memoryStore(), reserve },
       codec,
       heldOf: () => undefined,
