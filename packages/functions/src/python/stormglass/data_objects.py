@@ -6,7 +6,7 @@ None of them becomes a response (bridge/data-objects.ts).
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 _FIELD_OF_DATA = '"\\u0073tatusCode":'
@@ -28,10 +28,9 @@ def end_call() -> None:
 def _with_status(value: Any) -> Iterator[dict[str, Any]]:
     rest, seen = [value], set[int]()
     while rest:
-        one = rest.pop()
-        if isinstance(one, (dict, list, tuple)) and id(one) not in seen:
-            seen.add(id(one))
-            whole: Any = one
+        whole = one = rest.pop()
+        if isinstance(one, (dict, list, tuple)) and id(whole) not in seen:
+            seen.add(id(whole))
             if isinstance(one, dict) and ("statusCode" in one or _MARKED in one):
                 yield whole
             rest.extend(whole.values() if isinstance(one, dict) else whole)
@@ -42,7 +41,7 @@ def note(value: Any) -> None:
         _data[id(one)] = one
 
 
-def load_frame(text: str, load: Any) -> Any:
+def load_frame(text: str, load: Callable[[str], Any]) -> Any:
     """Parses a frame, and remembers the dicts that are spelled as data."""
     global _has_status
     if _IN_BOTH not in text:
@@ -76,7 +75,7 @@ def watch_json() -> None:
     def loads(s: Any, **options: Any) -> Any:
         global _has_status
         value = real(s, **options)
-        if (_IN_BOTH if isinstance(s, str) else _IN_BOTH.encode()) in s:
+        if _IN_BOTH in s if isinstance(s, str) else _IN_BOTH.encode() in s:
             _has_status = True
             note(value)
         return value

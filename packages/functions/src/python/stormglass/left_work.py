@@ -77,8 +77,9 @@ class LeftWork:
 
         threading.excepthook = take
         try:
-            has_tasks = loop is not None and not loop.is_closed() and sys.modules["asyncio"].all_tasks(loop)
-            waiting: set[Any] = loop.run_until_complete(self._run_tasks(loop)) if has_tasks else set()
+            waiting: set[Any] = set()
+            if loop is not None and not loop.is_closed() and sys.modules["asyncio"].all_tasks(loop):
+                waiting = loop.run_until_complete(self._run_tasks(loop))
             while self._is_thread_at_work():
                 time.sleep(_POLL_S)
         finally:
