@@ -404,10 +404,8 @@ export { answeredIn, lostWorkIn } from './protocol/values/receipts.ts';
 export { idOfRequest } from './gateway/judge/earlier-request.ts';
 export { textOfKeyedRequests } from './protocol/values/keyed-requests.ts';
 export {
-  type DeferredRequest,
   type ReplayAnswer,
   type ReplayedSettings,
   replayedSettings,
-  type ReplayListener,
   type ReplayStep,
 } from './protocol/values/replay.ts';

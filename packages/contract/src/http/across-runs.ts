@@ -9,7 +9,7 @@ import { bundleBody } from './bundles.ts';
 export const isDefinitionPath = (text: string): boolean =>
   /^(?:functions|dags)\/[\w-]+$/u.test(text);
 
-export const REPLAYED_RUNS_MAX = 500;
+const REPLAYED_RUNS_MAX = 500;
 export const REPLAYED_RUNS_DEFAULT = 50;
 
 export const replayBody = z

@@ -17,7 +17,7 @@ const hasOptions = ({ each, repeat, retry, timeoutMs }: DagNode): boolean =>
   (each ?? repeat ?? retry ?? timeoutMs) !== undefined;
 
 /** The id of the run that an answer is about, also of one that has failed. A refusal has none. */
-export function invocationOf(response: ApiResult<InvocationResult>): ApiResult<InvocationId> {
+function invocationOf(response: ApiResult<InvocationResult>): ApiResult<InvocationId> {
   if (response.ok) return { ok: true, value: response.value.invocation };
   const { invocation } = response.problem;
   return typeof invocation === 'string' ? { ok: true, value: invocation } : response;
