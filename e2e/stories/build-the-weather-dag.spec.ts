@@ -61,7 +61,6 @@ test('draw the weather DAG, run it twice: misses, then hits, and newer versions'
   expect(edges).toContainEqual({ from: 'summariseWarmth', to: 'rankMonths', parameter: 'warmth' });
 
   for (const node of ['loadWeather', 'rankMonths']) await studio.setArgument(node, 'city', city);
-  await studio.chooseLevel('causal');
 
   const first = await studio.run();
   await studio.expectSucceeded(...WEATHER_FUNCTIONS);

@@ -24,7 +24,7 @@ test('a recorded run opens in the Lab, which says whether it went the same way',
       return cloud.get('sailed');
     }`,
     );
-    const run = await api.startFunction('awaitTide', {}, { store: 'voyage' });
+    const run = await api.startFunction('awaitTide', {}, { store: 'voyage', consistency: 'lww' });
     const read = await api.event(run, { kind: 'cache.read' });
     await api.putKey('tide', 'high '.repeat(100));
     await api.awaitInvocation(run);
