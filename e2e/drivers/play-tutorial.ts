@@ -49,7 +49,20 @@ async function drawJar(studio: StudioDriver, onPicture: OnPicture): Promise<void
   await onPicture('blocks');
   const runTwo = 'Run two at once';
   await press(runTwo);
-  await expect(page).toHaveURL(/[?&]key=jar/u);
+  await expect(page.getByTestId('provenance')).toContainText(nextBlock());
+  const race = page.getByRole('link', { name: label('Play its race at Causal') });
+  await race.waitFor();
+  await onPicture('restart');
+  await race.click();
+  await expect(page.getByTestId('replay-report')).toContainText('Causal accepts it', {
+    timeout: 60_000,
+  });
+  await expect(page.getByTestId('step-sentence')).toContainText('lost');
+  await onPicture('race');
+  await page.goBack();
+  await studio.chooseLevel('causal');
+  await studio.fromRunMenu(label(runTwo));
+  await expect(page).toHaveURL(/[?&]key=jar/u, { timeout: 60_000 });
   await expect(page.getByTestId('step-code')).toHaveCount(2);
   await onPicture('why');
   await press('Repair it');
@@ -106,7 +119,7 @@ async function runTwice(studio: StudioDriver, onPicture: OnPicture): Promise<voi
   }
   await studio.explain('count', KEY);
   await expect(page.getByRole('button', { name: label('Why?'), expanded: true })).toBeVisible();
-  await studio.expectWhy(['hit', 'causal/']);
+  await studio.expectWhy(['hit', 'causal-cut/']);
   await onPicture('hit');
 }
 
@@ -129,6 +142,8 @@ async function countWithoutGap(studio: StudioDriver): Promise<void> {
   await studio.selectNode(typed('count'));
   await page.keyboard.press('Enter');
   await studio.typeSource(nextBlock());
+  label('Causal');
+  await studio.chooseLevel('causal');
 }
 
 async function tryToBreakIt(studio: StudioDriver, onPicture: OnPicture): Promise<void> {

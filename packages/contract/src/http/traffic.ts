@@ -247,6 +247,17 @@ export const dagTraffic = z.object({
   levels: z.array(z.object({ consistency: z.enum(allLevels), runs: z.number() })).optional(),
   /** The runs with more than one attempt. */
   restarted: z.number().optional(),
+  /** Absent unless a commit was refused, or an attempt waited for a lock. */
+  contention: z
+    .object({
+      /** The key, or the prefix of the range, that caused most of those refusals and waits. */
+      key: z.string(),
+      /** The attempts that waited for the lock of any key. */
+      lockWaits: z.number(),
+      /** The runs that queue for `key` do not write it, so they could read it with `{ shared: true }`. */
+      isOnlyRead: z.boolean().optional(),
+    })
+    .optional(),
   /** The runs of published versions that are no longer the newest. Absent if there are none. */
   outdated: z.number().optional(),
   /** The calls of `fetch`, in all attempts. */
@@ -269,7 +280,7 @@ export const dagTraffic = z.object({
   caches: z.array(trafficCache).optional(),
   /**
    * The trips to the store that hits have spared, and the medians of those hits and of the reads that went
-   * there. Own writes, validated reads and reads from other caches do not count. Absent without such a read.
+   * there. Own writes, updates and reads from other caches do not count. Absent without such a read.
    */
   spared: z
     .object({

@@ -57,6 +57,27 @@ test('a read is stale only if the store had a newer version before it', () => {
   expect(marksOf(commit({ a: 2 }), read({ a: 2 }))).toEqual({});
 });
 
+test('a read that made a serializable run restart is not marked once that run has succeeded', () => {
+  const run = { invocation: 'run', attempt: 1 };
+  const marksAt = (consistency: string, ...end: object[]) =>
+    marksOf(
+      commit({ a: 2 }),
+      { kind: 'invocation.started', ...run, dag: 'd', dagVersion: 1, consistency, schedule: {} },
+      read({ a: 1 }),
+      ...end,
+    );
+  const success = {
+    kind: 'invocation.finished',
+    ...run,
+    status: 'succeeded',
+    durationUs: 1,
+    attempts: 2,
+  };
+  expect(marksAt('serializable', success)).toEqual({});
+  expect(marksAt('serializable')).toEqual({ 2: 'stale' });
+  expect(marksAt('causal', success)).toEqual({ 2: 'stale' });
+});
+
 test('the push of an untraced write shows a stale read too', () => {
   expect(marksOf(commit({ a: 1 }), push({ a: 2 }), read({ a: 1 }))).toEqual({ 2: 'stale' });
   expect(marksOf(commit({ a: 1 }), push({ a: 2 }), read({ a: 2 }))).toEqual({});

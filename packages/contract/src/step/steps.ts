@@ -22,7 +22,7 @@ export interface Moment {
   readonly version: VersionVector | undefined;
   /** A write that a failed call has undone, at this or a later step. */
   readonly isDropped: boolean;
-  /** A read that lacks a write which storage already had. */
+  /** A read that lacks a write which storage already had, unless its run succeeded at `serializable`. */
   isStale: boolean;
   /** The position in `Timeline.moments`. */
   index: number;

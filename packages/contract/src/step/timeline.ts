@@ -1,7 +1,7 @@
 /**
  * A run as Step shows it: its events in the order of time, linked to their causes and grouped into steps.
  */
-import { isNestedPath, topNodeOf } from '@stormglass/core';
+import { isNestedPath, levelTraits, topNodeOf } from '@stormglass/core';
 import { droppedWritesOf } from '../events/dropped-writes.ts';
 import type { EventRecord } from '../events/runtime-event.ts';
 import type { HeldBefore } from '../http/invocations.ts';
@@ -72,8 +72,11 @@ export function timelineOf(trace: Trace): Timeline {
       transfers.add(record.key, moment);
   }
   const replicas = replicasIn(trace.events);
+  const isSerial = hasEndedSerially(ownRecords);
   for (const moment of moments)
-    moment.isStale = stalenessOf({ transfers: transfers.byName, replicas }, moment) !== undefined;
+    moment.isStale =
+      !(isSerial && moment.isOwn) &&
+      stalenessOf({ transfers: transfers.byName, replicas }, moment) !== undefined;
   const before = Map.groupBy(trace.before ?? [], ({ key }) => key);
   const breaks = moments.filter(
     ({ record: { kind } }) => kind === 'cluster.changed' || kind.startsWith('invocation.'),
@@ -94,6 +97,14 @@ export function timelineOf(trace: Trace): Timeline {
     initial: Map.groupBy(trace.initial ?? [], ({ key }) => key),
   };
 }
+
+/** Each read of such a run has either passed validation, or made its attempt start again. */
+const hasEndedSerially = (records: readonly EventRecord[]): boolean =>
+  records.some(
+    (record) =>
+      record.kind === 'invocation.started' && levelTraits[record.consistency].validatesAll,
+  ) &&
+  records.some((record) => record.kind === 'invocation.finished' && record.status === 'succeeded');
 
 function momentsOf({ invocation, events }: Trace): readonly Moment[] {
   const isOwn = (record: EventRecord) => 'invocation' in record && record.invocation === invocation;

@@ -47,6 +47,10 @@ export interface RunActivity {
   readonly merges: string[];
   /** By path: since when a wait is open, in microseconds since 1970, and how long it was. */
   readonly waits: Map<string, { readonly sinceUs: number; durationUs?: number }>;
+  /** For each refused commit, the key as JSON text. */
+  readonly refusals: string[];
+  /** For each attempt that waited for a lock, the key as JSON text. */
+  readonly lockWaits: { readonly keyText: string; readonly isOnlyRead: boolean }[];
   /** The calls of `fetch`. */
   requests: number;
   /** The history has the run's last event. */
@@ -58,6 +62,7 @@ export interface RunActivity {
 const KINDS: ReadonlySet<string> = new Set<EventKind>([
   'cache.read',
   'cache.write',
+  'commit.refused',
   'events.omitted',
   'fetch.finished',
   'function.finished',
@@ -65,6 +70,7 @@ const KINDS: ReadonlySet<string> = new Set<EventKind>([
   'function.triggered',
   'invocation.finished',
   'invocation.resumed',
+  'invocation.started',
   'invocation.suspended',
 ]);
 
@@ -85,6 +91,7 @@ const MERGE = '"operation":"merge"';
 const HIT = '"outcome":"hit"';
 const MISS = '"outcome":"miss"';
 const OWN_WRITE = '"rule":"session/own-write"';
+const LOCK = '"lock":{';
 const VALIDATED = '"validated":true';
 
 const isItemOf = (path: string, outer: string): boolean => path.charAt(outer.length) === '[';
@@ -127,6 +134,14 @@ function addWaits({ waits }: RunActivity, { record, timeUs }: StoredEvent): void
   if (ended !== undefined) ended.durationUs = Math.max(0, timeUs - ended.sinceUs);
 }
 
+function addContention({ refusals, lockWaits }: RunActivity, event: StoredEvent): void {
+  if (event.kind === 'commit.refused') refusals.push(keyTextOf(event));
+  const started = event.text.includes(LOCK) ? event.record() : undefined;
+  if (started?.kind !== 'invocation.started' || started.lock === undefined) return;
+  const { key, isOnlyRead = false } = started.lock;
+  lockWaits.push({ keyText: JSON.stringify(key), isOnlyRead });
+}
+
 function addEvent(activity: RunActivity, event: StoredEvent): void {
   const { kind, text } = event;
   if (kind === 'events.omitted') activity.isTruncated = true;
@@ -140,6 +155,10 @@ function addEvent(activity: RunActivity, event: StoredEvent): void {
   }
   if (kind === 'invocation.suspended' || kind === 'invocation.resumed') {
     addWaits(activity, event);
+    return;
+  }
+  if (kind === 'commit.refused' || kind === 'invocation.started') {
+    addContention(activity, event);
     return;
   }
   const path = NODE.exec(text)?.[1];
@@ -188,6 +207,8 @@ export function activitiesOf(
         puts: [],
         merges: [],
         waits: new Map(),
+        refusals: [],
+        lockWaits: [],
         requests: 0,
         hasEnd: false,
         isTruncated: false,
@@ -228,7 +249,10 @@ export function tripOf({
 /** The kinds exclude each other. A read from another cache is a miss. */
 export type ReadKind = 'hit' | 'miss' | 'stale';
 
-/** Judges the reads of these nodes together, and returns a function that tells the kind of each. */
+/**
+ * Judges the reads of these nodes together, and returns a function that tells the kind of a read. The reads
+ * of other nodes are hits or misses.
+ */
 export function judgeReads(
   store: BlockStore,
   nodes: readonly NodeActivity[],

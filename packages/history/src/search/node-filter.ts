@@ -5,7 +5,6 @@ import { partsAmong, type RunFilter, type TargetFilter } from '@stormglass/contr
 import { type InvocationId, must } from '@stormglass/core';
 import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { activitiesOf, judgeReads, type NodeActivity } from './node-activity.ts';
-import type { LocatedRun } from '../store/stored-events.ts';
 
 /** Leaves out the runs whose whole trace shows that they have skipped all of these definitions. */
 export function callingAny(
@@ -30,7 +29,7 @@ export function callingAny(
 /** The runs in which the node, or without `node` any one, ran as the filter says. */
 export function matchingNode(
   store: BlockStore,
-  runs: readonly LocatedRun[],
+  runs: readonly EndedRun[],
   { node, nodeHad, nodeMinMs }: RunFilter,
 ): readonly InvocationId[] {
   const matches = ([id, { durationsUs, errors }]: [string, NodeActivity]): boolean =>
@@ -41,7 +40,14 @@ export function matchingNode(
     [...nodes].filter(matches).map(([, activity]) => ({ ...activity, run })),
   );
   if (nodeHad === undefined || nodeHad === 'error') return candidates.map(({ run }) => run.id);
-  const kindOf = judgeReads(store, candidates);
+  // As in a DAG's traffic, no read at `serializable` counts as stale.
+  const validated = new Set(
+    runs.flatMap(({ run }) => (run.consistency === 'serializable' ? run.id : [])),
+  );
+  const kindOf = judgeReads(
+    store,
+    candidates.filter(({ run }) => !validated.has(run.id)),
+  );
   return candidates
     .filter(({ reads }) => reads.some((read) => kindOf(read) === nodeHad))
     .map(({ run }) => run.id);

@@ -40,6 +40,9 @@ interface Run {
   /** Further keys that `save` puts first. */
   readonly alsoPuts?: readonly string[];
   readonly waitedMs?: number;
+  /** The key at which its commit was refused. */
+  readonly refusedAt?: string;
+  readonly lock?: { readonly key: string; readonly isOnlyRead?: boolean };
   /** The host of a request that it has repeated. */
   readonly repeats?: string;
   /** Further keys that `load` reads. */
@@ -136,6 +139,13 @@ class History {
     const status = fails ? 'failed' : 'succeeded';
     // Users' values may look like the fields that are searched for.
     const result = '{"node":"save","status":"failed","outcome":"hit"}';
+    if (run.refusedAt !== undefined)
+      emit('commit.refused', { key: run.refusedAt, found: {}, because: 'changed' });
+    if (run.lock !== undefined)
+      emit('invocation.started', {
+        ...{ dag: 'shop', dagVersion: 1, consistency: 'serializable', schedule: {} },
+        lock: { ...run.lock, waitedUs: 5 },
+      });
     emit('function.started', { node: 'load', function: 'f', arguments: { node: 'save' } });
     for (const key of ['stock', ...(run.alsoReads ?? [])])
       emit('cache.read', {
@@ -223,15 +233,34 @@ const mixed = () =>
     .second([{ outcome: 'miss' }, { puts: true }, { dag: 'other' }])
     .second([{ outcome: 'upstream' }, { reads: 1 }, { fails: true, durationMs: 40 }]);
 
-test('a hit has spared a trip, unless its commit checks it at the store', () => {
+test('a hit has spared a trip at every level', () => {
   const history = new History().second([
     ...times(3),
     { outcome: 'miss' },
     { outcome: 'upstream' },
     { consistency: 'serializable' },
   ]);
-  expect(history.traffic().spared).toEqual({ hits: 3, misses: 1, hitMs: 0.001, missMs: 0.001 });
+  expect(history.traffic().spared).toEqual({ hits: 4, misses: 1, hitMs: 0.001, missMs: 0.001 });
   expect(new History().second([{ outcome: 'upstream' }]).traffic().spared).toBeUndefined();
+});
+
+test('a stale read counts only below serializable', () => {
+  const readsAt = (consistency: string) =>
+    new History().second([{ puts: true }, { reads: 1, consistency }]).traffic().nodes[0];
+  expect(readsAt('causal')).toMatchObject({ hits: 1, stale: 1 });
+  expect(readsAt('serializable')).toMatchObject({ hits: 2, stale: 0 });
+});
+
+test('lock waits are counted, and the key with most refusals and waits is named', () => {
+  const contentionOf = (...runs: Run[]) => new History().second(runs).traffic().contention;
+  const setting = { lock: { key: 'a "b"', isOnlyRead: true } };
+  expect(contentionOf({})).toBeUndefined();
+  expect(contentionOf({ refusedAt: 'stock' })).toEqual({ key: 'stock', lockWaits: 0 });
+  expect(contentionOf({ refusedAt: 'stock', lock: { key: 'stock' } }, setting)).toEqual({
+    key: 'stock',
+    lockWaits: 2,
+  });
+  expect(contentionOf(setting)).toEqual({ key: 'a "b"', lockWaits: 1, isOnlyRead: true });
 });
 
 test('counts the runs of one DAG by node, edge, key and second', () => {

@@ -106,6 +106,22 @@ function sparedOf({ spared, trips }: TrafficTally): Pick<DagTraffic, 'spared'> {
 
 const keyOf = (keyText: string): Key => JSON.parse(keyText);
 
+function contentionOf({
+  contended,
+  onlyRead,
+  lockWaits,
+}: TrafficTally): Pick<DagTraffic, 'contention'> {
+  const [keyText] = largest(contended, 1)[0] ?? [];
+  if (keyText === undefined) return {};
+  return {
+    contention: {
+      key: keyOf(keyText),
+      lockWaits: Math.round(lockWaits),
+      ...(onlyRead.has(keyText) && { isOnlyRead: true }),
+    },
+  };
+}
+
 type Updates = ReadonlyMap<string, UpdateFigures>;
 
 function lostUpdatesAt(node: string, updates: Updates): Pick<TrafficNode, 'lostUpdates'> {
@@ -248,6 +264,7 @@ export function* trafficFigures(
     })),
     caches: Array.from(all?.caches ?? [], ([worker, reads]) => ({ worker, ...readFigures(reads) })),
     ...(all && sparedOf(all)),
+    ...(all && contentionOf(all)),
     sample: sampleOf(store, window, updates),
     keys: Array.from(listed, (keyText) => ({
       key: keyOf(keyText),

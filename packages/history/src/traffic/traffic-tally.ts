@@ -70,6 +70,11 @@ export class TrafficTally {
   puts = new Map<string, number>();
   /** Merges by the key's JSON text. */
   merges = new Map<string, number>();
+  /** Refused commits and waits for a lock, by the key's JSON text. */
+  contended = new Map<string, number>();
+  /** Those waits in which no run that queued wrote the key. */
+  onlyRead = new Map<string, number>();
+  lockWaits = 0;
   readonly reads: ReadCounts = { hit: 0, miss: 0, stale: 0 };
   /** Reads by the worker whose cache was asked. */
   readonly caches = new Map<string, ReadCounts>();
@@ -84,7 +89,7 @@ export class TrafficTally {
   /** The calls of `fetch`. */
   requests = 0;
 
-  /** @param validated the runs whose commit checks every read at the store, so that no hit spares a trip */
+  /** @param validated the runs at `serializable`, where no stale read has any effect but a restart */
   static of(
     store: BlockStore,
     activities: readonly RunActivity[],
@@ -94,7 +99,9 @@ export class TrafficTally {
     const nodes = activities.flatMap((activity) => [...activity.nodes]);
     const kindOf = judgeReads(
       store,
-      nodes.map(([, node]) => node),
+      activities
+        .filter(({ run }) => !validated.has(run.id))
+        .flatMap((activity) => [...activity.nodes.values()]),
     );
     for (const [id, { calls, errors, durationsUs, reads }] of nodes) {
       const node = tally.#node(id);
@@ -108,14 +115,10 @@ export class TrafficTally {
         tally.#cache(workerOf(read))[kind] += 1;
         if (read.event.text.includes(SIBLINGS_FIELD)) tally.siblings += 1;
         increase(tally.keys, keyTextOf(read.event), 1);
+        const trip = tripOf(read);
+        if (trip !== undefined) (trip.isSpared ? tally.spared : tally.trips).add(trip.durationUs);
       }
     }
-    for (const activity of activities.filter(({ run }) => !validated.has(run.id)))
-      for (const { reads } of activity.nodes.values())
-        for (const read of reads) {
-          const trip = tripOf(read);
-          if (trip !== undefined) (trip.isSpared ? tally.spared : tally.trips).add(trip.durationUs);
-        }
     for (const edge of activities.flatMap(({ edges, branches }) => [...edges, ...branches]))
       increase(tally.edges, edgeName(edge), 1);
     for (const call of activities.flatMap(callsOf)) {
@@ -130,6 +133,7 @@ export class TrafficTally {
     for (const keyText of activities.flatMap(({ merges }) => merges))
       increase(tally.merges, keyText, 1);
     for (const { requests } of activities) tally.requests += requests;
+    for (const activity of activities) tally.#addContention(activity);
     tally.trim(KEYS_MAX);
     return tally;
   }
@@ -149,6 +153,10 @@ export class TrafficTally {
     for (const [keyText, reads] of other.keys) increase(this.keys, keyText, reads * weight);
     for (const [keyText, puts] of other.puts) increase(this.puts, keyText, puts * weight);
     for (const [keyText, merges] of other.merges) increase(this.merges, keyText, merges * weight);
+    for (const [keyText, count] of other.contended)
+      increase(this.contended, keyText, count * weight);
+    for (const [keyText, count] of other.onlyRead) increase(this.onlyRead, keyText, count * weight);
+    this.lockWaits += other.lockWaits * weight;
     for (const kind of READ_KINDS) this.reads[kind] += other.reads[kind] * weight;
     for (const [name, calls] of other.calls) increase(this.calls, name, calls * weight);
     for (const [name, errors] of other.errors) increase(this.errors, name, errors * weight);
@@ -158,11 +166,22 @@ export class TrafficTally {
     this.requests += other.requests * weight;
   }
 
-  /** Forgets all but the most read and the most updated keys. */
+  /** Forgets all but the most read, the most updated and the most contended keys. */
   trim(keysMax: number): void {
     this.keys = new Map(largest(this.keys, keysMax));
     this.puts = new Map(largest(this.puts, keysMax));
     this.merges = new Map(largest(this.merges, keysMax));
+    this.contended = new Map(largest(this.contended, keysMax));
+    this.onlyRead = new Map(largest(this.onlyRead, keysMax));
+  }
+
+  #addContention({ refusals, lockWaits }: RunActivity): void {
+    for (const keyText of refusals) increase(this.contended, keyText, 1);
+    for (const { keyText, isOnlyRead } of lockWaits) {
+      increase(this.contended, keyText, 1);
+      if (isOnlyRead) increase(this.onlyRead, keyText, 1);
+    }
+    this.lockWaits += lockWaits.length;
   }
 
   #cache(worker: string): ReadCounts {

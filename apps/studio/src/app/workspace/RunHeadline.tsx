@@ -23,10 +23,12 @@ import { useDocument } from '../../base/document/document-store.ts';
 import { levelOf } from '../../base/document/document.ts';
 import { selectNode } from '../../base/document/selection-store.ts';
 import { useIsDraft } from '../../base/document/use-is-draft.ts';
+import { useHasPython } from '../../base/document/use-has-python.ts';
 import { openWorkbench } from '../../base/document/workbench-store.ts';
 import { ownRun } from '../../base/run/form/own-run.ts';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
 import { Mark } from '../../base/ui/Mark.tsx';
+import { RaceLink } from '../../base/run/marks/RaceLink.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { CancelButton } from '../../base/run/result/CancelButton.tsx';
 import { flowSummaryOf } from '../../base/text/flow-texts.ts';
@@ -280,6 +282,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
   const wait = useTriedWait(run);
   const verdict = useVerdict(run);
   const merged = useMergedRuns();
+  const isPlayable = !useHasPython(useDocument().nodes);
   const { dag, invocation } = run;
   const rival = useStore(twoRunsStore, (pair) =>
     pair.includes(invocation ?? '') ? pair.find((one) => one !== invocation) : undefined,
@@ -349,6 +352,7 @@ export function RunHeadline({ otherRun }: { readonly otherRun: ListedRun | undef
             {commands['run-two'].title}
           </Button>
         )}
+        {isPlayable && <RaceLink run={invocation} />}
         <Links run={{ dag, invocation }} />
       </span>
       {run.outcome?.isDryRun === true && status === 'failed' && (

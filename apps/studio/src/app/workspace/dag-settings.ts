@@ -51,7 +51,7 @@ export function configureOf(form: DagForm, document: DagDocument): Configure | s
   if (typeof limits === 'string') return limits;
   const objective = objectiveOf(form);
   if (typeof objective === 'string') return objective;
-  // A DAG that names no level has `lww`, and stays as it is.
+  // A DAG that names no level has the default, and stays as it is.
   const isLevelChanged = form.level !== dagFormOf(document).level;
   return {
     type: 'configure',

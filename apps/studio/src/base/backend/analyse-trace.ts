@@ -5,8 +5,14 @@ import {
   type InvocationTrace,
   timelineOf,
 } from '@stormglass/contract';
+import { preventedRaceOf } from './prevented-race.ts';
 
 export function analyse(trace: InvocationTrace) {
   const timeline = timelineOf(trace);
-  return { timeline, conflicts: conflictsOf(timeline), kinds: conflictKindsOf(timeline) };
+  return {
+    timeline,
+    conflicts: conflictsOf(timeline),
+    kinds: conflictKindsOf(timeline),
+    race: preventedRaceOf(timeline),
+  };
 }

@@ -8,6 +8,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { beginWork } from '../ui/busy.ts';
 import { type Backend, perBackend, useBackend } from './backend.ts';
+import type { PreventedRace } from './prevented-race.ts';
 import { isOpen, DWELL_MS, type RunState, runStoreOf, shownStatus } from './run-store.ts';
 
 export interface RunConflicts {
@@ -16,6 +17,7 @@ export interface RunConflicts {
   readonly conflicts: readonly Conflict[];
   /** By `seq`, the conflict that an event takes part in. */
   readonly kinds: ReadonlyMap<number, Conflict['kind']>;
+  readonly race?: PreventedRace | undefined;
 }
 
 const NONE: RunConflicts = { timeline: undefined, conflicts: [], kinds: new Map() };

@@ -7,7 +7,7 @@ import { lostUpdateRemedy } from '../../base/text/levels.ts';
 import { ageText, countText } from '../../base/text/format-amount.ts';
 import { FigureLink } from './FigureLink.tsx';
 import type { Counted } from './figures.ts';
-import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
+import { basisText, contentionText, headlineOf, silenceText, totalsOf } from './headline.ts';
 import { type NewestLoss, newestLossOf, noneLostText } from './none-lost.ts';
 import { useNowMs } from '../../base/backend/use-now-ms.ts';
 import { timeText } from '../../base/text/time-text.ts';
@@ -48,6 +48,7 @@ export function LiveHeadline({ traffic, about, interruption }: LiveHeadlineProps
         ? 'Runs before the last change lost updates, and are left out.'
         : `Earlier, at least ${countText(lostBefore, 'update was', 'updates were')} lost.`),
     note,
+    contentionText(traffic),
     held !== undefined && `${countText(held, 'run waits', 'runs wait')} for a limit.`,
     !isRepairOffered && isAboutKey && tone === 'danger' && lostUpdateRemedy,
   ].filter(Boolean);

@@ -202,7 +202,8 @@ export function headlineOf(traffic: Counted, about?: string): Headline {
 
 /** @param hasLevels the headline has not named them */
 export function totalsOf(traffic: Counted, hasLevels = true): readonly Figure[] {
-  const { runs, failed, settled, p95Ms } = traffic;
+  const { runs, failed, settled, restarted = 0, p95Ms } = traffic;
+  const { lockWaits = 0 } = traffic.contention ?? {};
   if (runs === 0) return [];
   const failures =
     failed === 0
@@ -217,6 +218,8 @@ export function totalsOf(traffic: Counted, hasLevels = true): readonly Figure[] 
       href: runsOf(traffic),
     },
     failures,
+    ...(restarted > 0 ? [{ text: `${restarted.toLocaleString('en')} restarted` }] : []),
+    ...(lockWaits > 0 ? [{ text: tracedCountText(traffic, lockWaits, 'lock wait') }] : []),
     ...(traffic.refused === undefined
       ? []
       : [
@@ -230,6 +233,15 @@ export function totalsOf(traffic: Counted, hasLevels = true): readonly Figure[] 
   if (p95Ms === undefined) return totals;
   const href = runsOf(traffic, { minWorkMs: slowestFromMs(p95Ms) });
   return [...totals, { text: `p95 ${latencyText(p95Ms)}`, href }];
+}
+
+/** Names the key at which runs restart or wait for each other. */
+export function contentionText({ contention }: DagTraffic): string | undefined {
+  if (contention === undefined) return undefined;
+  const key = JSON.stringify(contention.key);
+  return contention.isOnlyRead === true
+    ? `Runs take turns at ${key}, which they only read. Read it with cloud.get(${key}, { shared: true }).`
+    : `Runs compete for ${key}.`;
 }
 
 /** The runs on which the figures of nodes and keys rest. */

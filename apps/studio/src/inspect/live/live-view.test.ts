@@ -1,7 +1,7 @@
 import type { DagTraffic, TrafficKey, TrafficVersion } from '@stormglass/contract';
 import { expect, test } from 'vitest';
 import { type Counted, rateText, shareText } from './figures.ts';
-import { basisText, headlineOf, silenceText, totalsOf } from './headline.ts';
+import { basisText, contentionText, headlineOf, silenceText, totalsOf } from './headline.ts';
 import { groupsOf, prefixOf, storeText } from './key-versions.ts';
 import { callsAlong, nodeFiguresOf } from './node-figures.ts';
 import { newestLossOf, noneLostText } from './none-lost.ts';
@@ -128,6 +128,18 @@ test('the headline names each level of the runs that it counts', () => {
   expect(totalsOf(trafficWith({ levels: levels.slice(0, 1) }))[0]?.text).toBe(
     '100 runs at Serializable',
   );
+});
+
+test('restarts and lock waits are counted, and the contended key is named', () => {
+  const contention = { key: 'stock', lockWaits: 30 };
+  const textsOf = (more: Partial<Counted>) => totalsOf(trafficWith(more)).map(({ text }) => text);
+  expect(textsOf({ restarted: 0 })).toEqual(['100 runs', 'none failed']);
+  expect(textsOf({ restarted: 8, contention }).slice(2)).toEqual(['8 restarted', '30 lock waits']);
+  expect(contentionText(trafficWith())).toBeUndefined();
+  expect(contentionText(trafficWith({ contention }))).toBe('Runs compete for "stock".');
+  expect(
+    contentionText(trafficWith({ contention: { ...contention, isOnlyRead: true } })),
+  ).toContain('cloud.get("stock", { shared: true })');
 });
 
 const JUDGED: Partial<Counted> = {

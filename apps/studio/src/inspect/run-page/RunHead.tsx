@@ -10,9 +10,11 @@ import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { versionsBehind } from '../../base/backend/past-run.ts';
 import { isOpen, useRun } from '../../base/backend/run-store.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
+import { hasPython } from '../../base/document/use-has-python.ts';
 import { Mark } from '../../base/ui/Mark.tsx';
 import { ConflictCaption } from '../../base/run/marks/ConflictCaption.tsx';
 import { skippedBehind } from '../../base/run/marks/refusal.ts';
+import { RaceLink } from '../../base/run/marks/RaceLink.tsx';
 import { RelatedRuns } from '../../base/run/marks/RelatedRuns.tsx';
 import { StateMark } from '../../base/run/marks/StateMark.tsx';
 import { isShortResult } from '../../base/run/result/ResultPanel.tsx';
@@ -305,6 +307,11 @@ function Summary({ page }: Props) {
       )}
       {ended.map((one) => `${endedWaitText(one, now)}. `)}
       {restart !== undefined && `It started again: ${restart.replace(/\.?$/u, '.')} `}
+      {restart !== undefined && !hasPython(program.functions) && (
+        <>
+          <RaceLink run={record.invocation} />{' '}
+        </>
+      )}
       {handled !== undefined && `${handled}. `}
       {idle.length > 0 && `${nodesText([...new Set(idle.map((id) => ownerOf(id)))])} did not run. `}
       {record.onHold === true && 'It continues only when the hold has ended. '}

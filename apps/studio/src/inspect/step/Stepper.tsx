@@ -194,7 +194,9 @@ export function Stepper(props: StepperProps) {
         ? readerSentence(walked.sides, past)
         : stopSentence(past, opposite, walked.now === walked.lost)
       : stepSentence(timeline, head, followed, run.graph.edges);
-  const key = (isAtStop ? head.key : undefined) ?? followed;
+  const refusedKey =
+    !two && head.record.kind === 'commit.refused' && head.record.read ? head.record.key : undefined;
+  const key = (isAtStop ? head.key : refusedKey) ?? followed;
   const floors =
     key === undefined
       ? undefined

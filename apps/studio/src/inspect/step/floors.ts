@@ -86,11 +86,26 @@ function comparisonAt(timeline: Timeline, head: Moment, { comparison }: KeyState
     return { kind: 'concurrent', rows: [heldOf(loser), heldOf(winner)] } as const;
   const isAccess = head.record.kind === 'cache.read' || head.record.kind === 'cache.write';
   if (isAccess && comparison?.read) return comparison;
-  const stale = head.record.kind === 'cache.write' ? undefined : stalenessOf(timeline, head);
+  const stale = head.isStale ? stalenessOf(timeline, head) : undefined;
   if (stale)
     return { kind: 'stale', rows: [heldOf(head), heldOf(stale.missed, 'the store')] } as const;
   const rows = valuesOf(timeline, head);
   return rows.length > 1 ? ({ kind: 'concurrent', rows } as const) : undefined;
+}
+
+/** The version that a refused attempt had read, beside the one that the store had by then. */
+function refusalOf(timeline: Timeline, { record }: Moment, key: string): KeyComparison | undefined {
+  if (record.kind !== 'commit.refused' || record.key !== key) return undefined;
+  const { read, found } = record;
+  if (read === undefined || coversVector(read, found)) return undefined;
+  const rowOf = (name: string, label: string, version: VersionVector): Held => {
+    const { preview, siblings } = copyOf([timeline], key, version);
+    return { name, label, version, preview: siblings === 0 ? 'none' : preview };
+  };
+  return {
+    kind: 'stale',
+    rows: [rowOf('the run', 'read', read), rowOf('the store', 'has', found)],
+  };
 }
 
 /** The copy of a cache that a read has turned down. Other runs may have replaced it while the read waited. */
@@ -117,7 +132,8 @@ export function floorsOfRun(timeline: Timeline, head: Moment, key: string): KeyS
   return {
     ...state,
     caches: new Map(workers.map((worker) => [worker, state.caches.get(worker) ?? []])),
-    comparison: head.key === key ? comparisonAt(timeline, head, state) : undefined,
+    comparison:
+      head.key === key ? comparisonAt(timeline, head, state) : refusalOf(timeline, head, key),
   };
 }
 

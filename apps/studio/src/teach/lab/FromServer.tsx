@@ -14,7 +14,7 @@ import styles from '../../base/ui/Message.module.css';
 
 export function FromServer() {
   const backend = useBackend();
-  const { dag, function: alone, run, t, key, find, with: other } = useAddressQuery();
+  const { dag, function: alone, run, t, key, find, refused, with: other } = useAddressQuery();
   const subject = subjectIn({ dag, function: alone });
   const [problem, setProblem] = useState<string | MissingInputs>();
   useEffect(() => {
@@ -23,7 +23,7 @@ export function FromServer() {
     const open = async () => {
       const { experiment, origin } = await loadAddressed(
         backend,
-        { dag, function: alone, run, t, key, find, with: other },
+        { dag, function: alone, run, t, key, find, refused, with: other },
         left.signal,
       );
       if (!left.signal.aborted) openExperiment(experiment, { isTrusted: true, origin });
@@ -33,7 +33,7 @@ export function FromServer() {
         setProblem(error instanceof MissingInputs ? error : messageOf(error));
     });
     return () => left.abort();
-  }, [backend, dag, alone, run, t, key, find, other, problem]);
+  }, [backend, dag, alone, run, t, key, find, refused, other, problem]);
   if (problem === undefined) {
     return (
       <main className={styles['message']}>

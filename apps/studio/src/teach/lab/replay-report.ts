@@ -29,6 +29,8 @@ export type ReplayReport =
       readonly isReproduced: boolean;
       /** The server no longer has a value that a run read. */
       readonly hasStandIns: boolean;
+      /** The server refused the main run's commit, and the Lab plays both runs at Causal. */
+      readonly wasRefused: boolean;
     }
   /** The trace is incomplete, so the experiment has the run's program and inputs with today's data. */
   | { readonly kind: 'unrecorded'; readonly reason: string };

@@ -2,7 +2,7 @@
  * The choice of a consistency level: a matrix of what each level promises, because the levels are
  * not a ladder.
  */
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, DEFAULT_LEVEL } from '@stormglass/core';
 import { Check, ChevronDown, CircleDashed, Minus } from 'lucide-react';
 import { useState } from 'react';
 import {
@@ -32,7 +32,7 @@ interface LevelPickerProps {
 const answerWords = { yes: 'yes', part: 'within one key or cache', no: 'no' } as const;
 const answerIcons = { yes: Check, part: CircleDashed, no: Minus } as const;
 
-/** The fastest, the one that a new DAG has, and the safest. */
+/** The fastest, one that keeps concurrent writes, and the default. */
 const FIRST_LEVELS: ReadonlySet<ConsistencyLevel> = new Set(['lww', 'causal', 'serializable']);
 const MORE = 'more';
 
@@ -93,7 +93,10 @@ export function LevelPicker({ value, isInBar, onChange }: LevelPickerProps) {
               data-testid={`level-${entry.level}`}
             >
               <span className={styles['name']}>
-                {entry.words} <span className={styles['short']}>{entry.level}</span>
+                {entry.words} <span className={styles['short']}>{entry.level}</span>{' '}
+                {entry.level === DEFAULT_LEVEL && (
+                  <span className={styles['default']}>Default</span>
+                )}
               </span>
               <span className={styles['sentence']}>
                 {entry.sentence}

@@ -6,6 +6,7 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress, runsAddress, whyAddress } from '../../address/addresses.ts';
 import { countText } from '../../text/format-amount.ts';
+import { markedKeysOf } from '../../text/mark-words.ts';
 import { anomaliesOf } from '../../text/run-texts.ts';
 import badges from '../../ui/Badge.module.css';
 import styles from './RunMarks.module.css';
@@ -57,7 +58,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
         </Link>
       ))}
       {keyMarks.map(({ mark, hint }) => {
-        const keys = marks?.[mark] ?? [];
+        const keys = markedKeysOf(run, mark);
         const [key] = keys;
         return (
           key !== undefined && (

@@ -262,7 +262,7 @@ function Lost({ scene: { timeline, head }, moves }: WhyProps) {
 function Facts({ head: { record, causes } }: { readonly head: Moment }) {
   switch (record.kind) {
     case 'commit.refused': {
-      const { key, read, found, isPhantom } = record;
+      const { key, read, found, because, isPhantom } = record;
       if (isPhantom === true)
         return (
           <Section title="Why the commit is refused">
@@ -275,7 +275,16 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
       return (
         <Section title="Why the commit is refused">
           <p className={styles['why']}>
-            Storage has another version of <code>{key}</code> than the run expects.
+            {because === 'changed' ? (
+              <>
+                Storage has another version of <code>{key}</code> than the run expects.
+              </>
+            ) : (
+              <>
+                Another run {because === 'locked' ? 'has locked' : 'is writing'} <code>{key}</code>,
+                so the version that storage has may not last.
+              </>
+            )}
           </p>
           <VersionTable
             title={`Versions of ${key}`}

@@ -1,8 +1,9 @@
 /** The Lab opens a real server's DAGs and recorded runs. `REPLAY_RUNS` sets the number of example runs. */
-import { listExamples, unwrap } from '@stormglass/client';
+import { getTrace, invokeDagConcurrently, listExamples, unwrap } from '@stormglass/client';
 import { consistencyLevels, must } from '@stormglass/core';
 import { expect, test } from 'vitest';
 import type { AddressQuery } from '../../../base/address/use-address-query.ts';
+import { analyse } from '../../../base/backend/analyse-trace.ts';
 import { simulateInProcess } from '../../../base/backend/simulator/testkit/simulate-in-process.ts';
 import { fakeBackend } from '../../../base/backend/testkit/fake-backend.ts';
 import { startRealServer } from '../../../base/backend/testkit/real-server.ts';
@@ -71,6 +72,32 @@ test('a replay says that a value is gone, or that the run has no trace', async (
   expect(await reportOf(untraced.invocation)).toContain(
     'cannot be replayed. It ran with "trace": "off".',
   );
+});
+
+test('the race of a run that started again opens at Causal, where both runs commit', async () => {
+  await api.putKey('jar', 1);
+  await api.putFunction(
+    'tip',
+    'export default async (cloud) => cloud.put("jar", (await cloud.get("jar")) + 1)',
+  );
+  await api.putDag('tips', { nodes: [{ id: 'tip', function: 'tip' }] });
+  const { invocations } = await unwrap(
+    invokeDagConcurrently(api.client, 'tips', { trace: 'full' }),
+  );
+  for (const run of invocations) await api.settled(run);
+  const traces = await Promise.all(
+    invocations.map((run) => unwrap(getTrace(api.client, run, { with: 'keys' }))),
+  );
+  const races = traces.flatMap((trace) => {
+    const { race } = analyse(trace);
+    return race === undefined ? [] : { run: trace.invocation, ...race };
+  });
+  expect(races).toHaveLength(1);
+  const { run, other, key, attempt } = races[0]!;
+  expect([run, other].toSorted()).toEqual(invocations.toSorted());
+  const { experiment, origin } = await open({ run, with: other, key, refused: `${attempt}` });
+  expect(experiment).toMatchObject({ level: 'causal', data: [{ key: 'jar', value: 1 }] });
+  expect(origin.report).toMatchObject({ isReproduced: true, wasRefused: true });
 });
 
 test('a DAG brings its draft and the keys that it touches, of every kind, up to a limit', async () => {

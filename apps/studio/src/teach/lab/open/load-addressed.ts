@@ -16,7 +16,7 @@ export const subjectIn = ({ dag = '', function: alone }: AddressQuery): Subject 
 
 export async function loadAddressed(
   backend: Backend,
-  { run, t, key, find, with: other, ...named }: AddressQuery,
+  { run, t, key, find, refused, with: other, ...named }: AddressQuery,
   signal: AbortSignal,
 ): Promise<Pick<OpenLab, 'experiment' | 'origin'>> {
   // Code from a link may have altered its worker, and must neither choose keys nor see their values.
@@ -33,7 +33,7 @@ export async function loadAddressed(
   const status = await unwrapResponse(getInvocation(backend, run));
   const { experiment, report } = await (other === undefined || key === undefined
     ? replayRun(sources, status, t === undefined ? undefined : Number(t))
-    : replayPair(sources, run, other, key));
+    : replayPair(sources, run, other, key, refused === undefined ? undefined : Number(refused)));
   return {
     experiment: { ...experiment, view: { ...experiment.view, key: experiment.view.key ?? key } },
     origin: {

@@ -37,11 +37,12 @@ interface FirstState {
   readonly isExact: boolean;
 }
 
-async function firstStatesOf({ client }: Sources, trace: InvocationTrace) {
+async function firstStatesOf({ client }: Sources, trace: InvocationTrace, refused?: number) {
   const timeline = timelineOf(trace);
   checkKeyCount(timeline.byKey.size);
   const keys = await loadWholeValues(client, keyPastsOf(timeline));
-  const attempt = trace.events.findLast((event) => event.kind === 'invocation.started')?.attempt;
+  const attempt =
+    refused ?? trace.events.findLast((event) => event.kind === 'invocation.started')?.attempt;
   return new Map(
     keys.map((values): [Key, FirstState] => {
       const { key, visits, initial } = values.past;
@@ -162,14 +163,14 @@ function keysSeenBy(reader: ReadonlyMap<Key, FirstState>, { events }: Invocation
   return new Set(seen.map(({ key }) => key));
 }
 
-async function loadRun(sources: Sources, id: InvocationId) {
+async function loadRun(sources: Sources, id: InvocationId, refused?: number) {
   const [status, trace] = await Promise.all([
     unwrapResponse(getInvocation(sources.client, id)),
     unwrapResponse(getTrace(sources.client, id, { with: 'keys' })),
   ]);
   const [program, states, responses = []] = await Promise.all([
     loadProgram(sources, status),
-    firstStatesOf(sources, trace),
+    firstStatesOf(sources, trace, refused),
     loadResponses(sources.client, trace),
   ]);
   return { trace, program, states, responses };
@@ -178,13 +179,18 @@ async function loadRun(sources: Sources, id: InvocationId) {
 const writesOf = ({ accesses }: PlayResult, run: string) =>
   accesses.filter((access) => access.run === run && !isRead(access));
 
+/** @param refused the reader's attempt that validation refused. It is played at Causal, which lets it commit */
 export async function replayPair(
   sources: Sources,
   reader: InvocationId,
   writer: InvocationId,
   key: Key,
+  refused?: number,
 ): Promise<Replay> {
-  const [first, second] = await Promise.all([loadRun(sources, reader), loadRun(sources, writer)]);
+  const [first, second] = await Promise.all([
+    loadRun(sources, reader, refused),
+    loadRun(sources, writer),
+  ]);
   const { data, writes } = dataOf(first.states, second.states);
   const isUpdated = first.trace.events.some(
     (event) => event.kind === 'cache.write' && event.of === undefined && event.key === key,
@@ -193,8 +199,14 @@ export async function replayPair(
   // The tie of two timestamps can make the missed write look seen.
   seenKeys.delete(key);
   const responses = [...first.responses, ...second.responses];
+  const atLevel = (program: Experiment): Experiment =>
+    refused === undefined ? program : { ...program, level: 'causal' };
   const setup = checkedExperiment({
-    ...bothPrograms(first.program, second.program, second.trace.dag !== undefined),
+    ...bothPrograms(
+      atLevel(first.program),
+      atLevel(second.program),
+      second.trace.dag !== undefined,
+    ),
     data,
     writes,
     // A cache that has the key can miss a write that comes before its read.
@@ -228,6 +240,13 @@ export async function replayPair(
   );
   return {
     experiment: { ...start, schedule, rule: ruleAgainst(anomaly), view: { key } },
-    report: { kind: 'pair', key, other: SECOND_RUN, isReproduced, hasStandIns },
+    report: {
+      kind: 'pair',
+      key,
+      other: SECOND_RUN,
+      isReproduced,
+      hasStandIns,
+      wasRefused: refused !== undefined,
+    },
   };
 }

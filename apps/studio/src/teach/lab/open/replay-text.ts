@@ -3,14 +3,16 @@ import { countText } from '../../../base/text/format-amount.ts';
 import type { ReplayReport } from '../replay-report.ts';
 
 function pairSentence(report: Extract<ReplayReport, { kind: 'pair' }>): string {
-  const { key, other, isReproduced, hasStandIns } = report;
+  const { key, other, isReproduced, hasStandIns, wasRefused } = report;
   const values = hasStandIns
     ? 'Today’s values stand in for those that the server no longer has.'
     : 'They begin with the values that they read then.';
   const outcome = isReproduced
     ? `As in the recording, the first misses the write of ${key} by ${other}.`
     : `Here the first does not miss a write of ${key} by ${other}: they may depend on time, chance or other runs.`;
-  return `Both runs, each on a worker of its own. ${values} ${outcome}`;
+  const level =
+    wasRefused && isReproduced ? ' Serializable refused its commit, and Causal accepts it.' : '';
+  return `Both runs, each on a worker of its own. ${values} ${outcome}${level}`;
 }
 
 export function replayText(report: ReplayReport): string {
