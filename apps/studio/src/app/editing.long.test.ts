@@ -473,7 +473,7 @@ test('any publish gives a box that could miss items the current code', async () 
   ]);
 });
 
-test('a new DAG starts at Causal without the runs of the last, and publishing names it and its changes', async () => {
+test('a new DAG starts at the default without the runs of the last, and publishing names it and its changes', async () => {
   const first = await createDag(backend);
   await loadPage(first);
   performGesture('Add', { type: 'add-node', id: 'only', function: one, place: { x: 0, y: 0 } });
@@ -483,15 +483,15 @@ test('a new DAG starts at Causal without the runs of the last, and publishing na
       () => publishOpen(backend),
       () => renameDocument(backend, `${dag}_named`),
     ),
-  ).toMatchObject([{ open: { name: first, lines: ['1 node, at the level Causal'] } }]);
-  expect(await unwrap(getDag(api.client, `${dag}_named`))).toMatchObject({ consistency: 'causal' });
+  ).toMatchObject([{ open: { name: first, lines: ['1 node, at the level Serializable'] } }]);
+  expect((await unwrap(getDag(api.client, `${dag}_named`))).consistency).toBeUndefined();
   expect(hasEditorDraft(backend)).toBe(false);
   expect(await createDag(backend)).not.toBe(first);
 
-  setLevel('serializable');
+  setLevel('causal');
   renameNode('only', 'sole');
   expect(await answering(() => publishOpen(backend), 'cancel')).toMatchObject([
-    { open: { lines: ['Level: Causal → Serializable', 'Added node: sole', 'Removed node: only'] } },
+    { open: { lines: ['Level: Serializable → Causal', 'Added node: sole', 'Removed node: only'] } },
   ]);
   await loadPage(await duplicateDag(backend));
   expect([openName(), nodeIds(), await resultOfRun()]).toEqual([`${dag}_named-copy`, ['sole'], 1]);

@@ -122,6 +122,7 @@ test('a block wraps before a neighbour, and its line leaves towards its target',
 
 test('a block’s warning is on its card, also in a box', () => {
   const drawer = new Drawer();
+  drawer.edit([{ type: 'configure', consistency: 'causal' }]);
   drawer.add('find', { block: 'find', prefix: 'cart:', limit: { atMost: 10 } });
   drawer.add('all', { ...BLANK_FORMS.each, list: { $field: 'find.rows' } }, 'find');
   drawer.add('drop', { block: 'delete', key: { $item: 'key' } }, { kind: 'box', box: 'all' });

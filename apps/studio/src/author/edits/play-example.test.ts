@@ -330,6 +330,7 @@ test('the headline tells of items that fail although the others continue, by the
 
 test('the headline tells of a key that is read and then put, unless the level prevents the race', async () => {
   const drawer = new Drawer();
+  drawer.edit([{ type: 'configure', consistency: 'causal' }]);
   drawer.add('read', { block: 'get', key: 'hits' });
   drawer.add('keep', { block: 'put', key: 'hits', value: 1 }, 'read');
   expect(await sentence(drawer, {})).toContain('two concurrent runs can lose an update');
@@ -352,6 +353,7 @@ test('a block that the example passes by says that it would fail, unless an If t
 
 test('it tells of the race also on a way that the example does not take', async () => {
   const drawer = new Drawer();
+  drawer.edit([{ type: 'configure', consistency: 'causal' }]);
   const key = (reading: object) => ({ $text: ['hits:', field('page', reading)] });
   drawer.add('read', { block: 'get', key: key({ else: 'home' }) });
   drawer.add(

@@ -100,6 +100,7 @@ test.each([
   ],
 ])('%s has these warnings, and none after their fix', (_title, forms, problems) => {
   const drawer = chain(forms);
+  drawer.edit([{ type: 'configure', consistency: 'causal' }]);
   expect(problemsOf(drawer)).toEqual(problems);
   for (const { fixes = [] } of findProblems(drawer.sketch))
     for (const fix of fixes) drawer.edit(fix.edit(drawer.sketch));
@@ -109,6 +110,7 @@ test.each([
 test('deleting the keys that were found is a warning, and a prefix that ends in a field an error', () => {
   const find = { ...BLANK_FORMS.find, prefix: { $text: ['cart:', field('request.user')] } };
   const drawer = chain({ find, all: { ...BLANK_FORMS.each, list: field('find.rows') } });
+  drawer.edit([{ type: 'configure', consistency: 'causal' }]);
   drawer.add('clear', { block: 'delete', key: { $item: 'key' } }, { kind: 'box', box: 'all' });
   expect(problemsOf(drawer)).toEqual(['find open-prefix', 'clear racing-delete']);
   drawer.change('find', { ...find, prefix: { $text: [...find.prefix.$text, ':'] } });

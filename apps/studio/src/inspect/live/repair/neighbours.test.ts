@@ -6,9 +6,9 @@ const runs = (dag: string) => ({ id: dag, dag });
 const shop = { name: 'shop', nodes: [calls('reserve')] };
 const dags = [
   shop,
-  { name: 'order', nodes: [runs('shop'), calls('mail')] },
+  { name: 'order', nodes: [runs('shop'), calls('mail')], consistency: 'lww' as const },
   { name: 'batch', nodes: [runs('order')], consistency: 'causal' as const },
-  { name: 'strict', nodes: [runs('shop')], consistency: 'serializable' as const },
+  { name: 'strict', nodes: [runs('shop')] },
   { name: 'restock', nodes: [calls('reserve'), calls('log')] },
   { name: 'apart', nodes: [calls('log')] },
 ];

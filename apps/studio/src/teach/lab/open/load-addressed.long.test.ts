@@ -96,7 +96,10 @@ test('the race of a run that started again opens at Causal, where both runs comm
   const { run, other, key, attempt } = races[0]!;
   expect([run, other].toSorted()).toEqual(invocations.toSorted());
   const { experiment, origin } = await open({ run, with: other, key, refused: `${attempt}` });
-  expect(experiment).toMatchObject({ level: 'causal', data: [{ key: 'jar', value: 1 }] });
+  expect(experiment).toMatchObject({
+    level: 'causal',
+    data: [{ key: 'jar', siblings: [{ value: 1 }] }],
+  });
   expect(origin.report).toMatchObject({ isReproduced: true, wasRefused: true });
 });
 

@@ -179,7 +179,7 @@ async function loadRun(sources: Sources, id: InvocationId, refused?: number) {
 const writesOf = ({ accesses }: PlayResult, run: string) =>
   accesses.filter((access) => access.run === run && !isRead(access));
 
-/** @param refused the reader's attempt that validation refused. It is played at Causal, which lets it commit */
+/** @param refused the reader's attempt that validation refused. It commits, as it is played at Causal */
 export async function replayPair(
   sources: Sources,
   reader: InvocationId,

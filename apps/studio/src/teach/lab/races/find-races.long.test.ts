@@ -110,7 +110,7 @@ test('a DAG that never ran needs its inputs, and meets the writer of its key', a
     `export default async (user, cloud) => { await cloud.get('plan:' + user); return user }`,
   );
   await api.putFunction('pageBody', `export default (user, cloud) => cloud.get('plan:' + user)`);
-  await api.putDag('planPage', chain('pageHead', 'pageBody', 'user'));
+  await api.putDag('planPage', { ...chain('pageHead', 'pageBody', 'user'), consistency: 'lww' });
   await expect(experimentOf('planPage')).rejects.toThrow(MissingInputs);
 
   changeForm('planPage', { texts: new Map([['pageHead-user', '7']]) });
@@ -129,7 +129,7 @@ test('the inputs of earlier runs show a write skew', async () => {
       if (other && (await cloud.get('on-call:' + me))) await cloud.put('on-call:' + me, false);
     }`,
   );
-  await api.putDag('rota', { nodes: [{ id: 'signOff', function: 'signOff' }], edges: [] });
+  await api.putDag('rota', { nodes: [{ id: 'signOff', function: 'signOff' }], consistency: 'lww' });
   for (const me of ['ann', 'ben']) await api.invokeDag('rota', { signOff: { me } });
   const card = await cardOf('rota', named('Write skew against itself with other inputs'), false);
   expect(card?.title).toContain('on-call:ann = false');
@@ -147,7 +147,10 @@ test('a key that was written long ago has its race too', async () => {
     `export default async (cloud) =>
       [await cloud.get('fare:tram'), await cloud.get('fare:bus'), await cloud.get('fare:bus')]`,
   );
-  await api.putDag('fares', { nodes: [{ id: 'quote', function: 'quoteFares' }], edges: [] });
+  await api.putDag('fares', {
+    nodes: [{ id: 'quote', function: 'quoteFares' }],
+    consistency: 'lww',
+  });
   const card = await cardOf(
     'fares',
     named('Non-repeatable read in one node against setFare'),
@@ -163,7 +166,7 @@ test('a room that a list finds empty is booked twice, whether or not it is taken
       if ((await cloud.list('booking:a:')).length === 0) await cloud.put('booking:a:' + who, true);
     }`,
   );
-  await api.putDag('room', { nodes: [{ id: 'book', function: 'bookRoom' }], edges: [] });
+  await api.putDag('room', { nodes: [{ id: 'book', function: 'bookRoom' }], consistency: 'lww' });
   for (const who of ['ann', 'ben']) await api.invokeDag('room', { book: { who } });
   const textOf = (card?: Card) => `${card?.title} ${card?.ending}`;
   for (const isEmptied of [false, true]) {
@@ -188,7 +191,7 @@ test('a count over an index of the server admits one booking too many, except at
       if (taken < 2) await cloud.put('slot:' + who, { day: 'mon' });
     }`,
   );
-  await api.putDag('slots', { nodes: [{ id: 'book', function: 'bookSlot' }], edges: [] });
+  await api.putDag('slots', { nodes: [{ id: 'book', function: 'bookSlot' }], consistency: 'lww' });
   for (const who of ['ann', 'ben']) await api.invokeDag('slots', { book: { who } });
   await unwrap(deleteKey(api.client, 'slot:ann'));
   const card = await cardOf('slots', (one) => one.name.startsWith('Write skew'));
@@ -204,7 +207,10 @@ test('what the rules cannot see is named beside the verdict', async () => {
       await cloud.send(cloud.id, 'counted');
     }`,
   );
-  await api.putDag('visit', { nodes: [{ id: 'count', function: 'countVisit' }], edges: [] });
+  await api.putDag('visit', {
+    nodes: [{ id: 'count', function: 'countVisit' }],
+    consistency: 'lww',
+  });
   const report = await reportOf('visit');
   expect(racesHeadline(report)).toBe('No race found, but not everything was judged.');
   expect(blindSpotsText(blindSpotsOf(report))).toContain('Not judged: the messages of cloud.send');
