@@ -12,6 +12,12 @@ export default (cloud, key, value) => fetch('http://127.0.0.1:1').catch(() => sw
 /** The mark of the runtime's qualified names, which users must never see. */
 const QUALIFIER = '\uFDD0';
 
+const withQuery = (path: string) =>
+  path
+    .replace(/\/key(?:\/history|-replicas)?$/u, '$&?name={key}')
+    .replace(/\/reach$/u, '$&?key={key}')
+    .replace(/\/comparison$/u, '$&?with={id}');
+
 /** Calls each published operation of a space that addresses something that exists, with these names. */
 async function walk(url: string, space: string, name: string, id: string, methods: RegExp) {
   const values: Record<string, string> = { space, name, id, key: name, version: '1', request: '1' };
@@ -21,7 +27,7 @@ async function walk(url: string, space: string, name: string, id: string, method
   const operations = (await publishedOperations(url)).flatMap(({ method, path }) =>
     path.includes('/workers/{id}')
       ? workers.map((worker) => ({ method, path: path.replace('{id}', worker.id) }))
-      : [{ method, path: path.replace(/\/key(?:\/history|-replicas)?$/u, '$&?name={key}') }],
+      : [{ method, path: withQuery(path) }],
   );
   for (const { method, path } of operations) {
     if (!path.includes('{space}/') || !methods.test(method)) continue;
