@@ -21,14 +21,20 @@ export function* wrongChanges({ name, touches, value, runs, seen }: Outcome): It
   const add = (content: number | null, amount: number) =>
     balance.set(content, (balance.get(content) ?? 0) + amount);
   add(value, -1);
+  const written = (manner: TouchStep['how']) =>
+    new Set(touches.flatMap(({ version, how }) => (how === manner ? [version] : [])));
+  const [expiring, updated] = [written('expiry'), written('update')];
+  // An update keeps the expiry of the value that it replaces.
+  for (const replaced of expiring)
+    for (const [, before, after] of seen)
+      if (before === replaced && updated.has(after)) expiring.add(after);
   for (const [cause, before, after] of seen) {
     add(before, -1);
     add(after, 1);
-    const expires = touches.some(({ version, how }) => version === before && how === 'expiry');
     const isDeleted = touches.some(({ version }) => version === null);
     const fits =
       cause === 'expiry'
-        ? expires
+        ? expiring.has(before)
         : cause === 'delete'
           ? isDeleted && after === null
           : after !== null;

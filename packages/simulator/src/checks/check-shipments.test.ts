@@ -7,7 +7,7 @@ const name = 'ship/0';
 const LOST = { kind: 'machine-end' };
 
 /** A run has booked a parcel, and is cancelled. */
-function judged(isShielded, { booked, ...report }, ...more) {
+function judged(isShielded, { booked, fails, hasCheckpoint, ...report }, ...more) {
   const values = new Map([
     [shipKeyOf(name, 'booked'), String(booked)],
     [shipKeyOf(name, 'handled'), '1'],
@@ -22,7 +22,7 @@ function judged(isShielded, { booked, ...report }, ...more) {
     { kind: 'effects', values },
     ...more,
   ];
-  const clients = [[{ do: 'ship', name: 'ship', isShielded, runs: [{}] }]];
+  const clients = [[{ do: 'ship', name: 'ship', isShielded, hasCheckpoint, runs: [{ fails }] }]];
   return checkShipments(history, { clients }).map(({ kind }) => kind);
 }
 
@@ -31,6 +31,11 @@ test('[EXIT5] a shielded node that has sent commits, unless a machine is taken f
   expect(judged(false, { booked: 0 })).toEqual([]);
   expect(judged(true, { booked: 0 })).toEqual(['broken-shield']);
   expect(judged(true, { booked: 0 }, LOST)).toEqual([]);
+});
+
+test('[EXIT5] a shield commits nothing if a later node of its segment throws', () => {
+  expect(judged(true, { booked: 0, fails: true })).toEqual([]);
+  expect(judged(true, { booked: 0, fails: true, hasCheckpoint: true })).toEqual(['broken-shield']);
 });
 
 test('[EXIT6] a handler has the committed result and every request, unless a machine is taken for lost', () => {

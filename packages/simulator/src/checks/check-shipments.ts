@@ -19,8 +19,8 @@ export function checkShipments(
   const lookups = history.filter((entry) => entry.kind === 'looked-up');
   // A machine that is taken for lost may still run a segment that has ended for the controller.
   const hasLostMachine = history.some(({ kind }) => kind === 'machine-end');
-  return steps.flatMap(({ name: step, isShielded, runs }) =>
-    runs.flatMap((_, index) => {
+  return steps.flatMap(({ name: step, isShielded, hasCheckpoint, runs }) =>
+    runs.flatMap(({ fails }, index) => {
       const name = exitNameOf(step, index);
       const status = lookups.findLast((lookup) => lookup.name === name)?.status;
       if (status === undefined) return [];
@@ -45,7 +45,9 @@ export function checkShipments(
         if ((report.requests ?? 0) < parcels && !hasLostMachine)
           broken('clean-up', `its handler has learned of ${report.requests} of ${parcels} parcels`);
       }
-      if (isShielded && isCutOff && !hasLostMachine)
+      // A shield defers the cancellation to the end of the segment, which a later node may still fail.
+      const failsInSegment = fails && !hasCheckpoint;
+      if (isShielded && isCutOff && !failsInSegment && !hasLostMachine)
         broken('broken-shield', 'its shielded node has booked a parcel without committing');
       meet(
         'a shield holds a cancellation until the checkpoint',
