@@ -22,7 +22,6 @@ import {
   sessionAtEnd,
   sessionForKeys,
   type SkipReason,
-  takenEdges,
   undroppable,
   versionsToValidate,
   type WorkerId,
@@ -44,7 +43,7 @@ import { CallTimer } from './attempt/call-timer.ts';
 import { functionOf, parametersOf } from './attempt/callees.ts';
 import { valuesLeftBy } from './attempt/convoy-turns.ts';
 import type { CloudApi } from './cloud/cloud-api.ts';
-import { givenOf, isNew, pending, returned } from './attempt/given-calls.ts';
+import { edgesTakenBy, givenOf, isNew, pending, returned } from './attempt/given-calls.ts';
 import type { LocalAttempt } from './attempt/local-attempt.ts';
 import type { NumberedEdge } from './attempt/neighbours.ts';
 import type { NestedRunner } from './nested/nested-runner.ts';
@@ -258,7 +257,9 @@ export class NodeRunner {
       failRun(outcome.failure);
       return;
     }
-    const decided = isPlain ? undefined : takenEdges(edges, outcome);
+    const decided = isPlain
+      ? undefined
+      : edgesTakenBy(node, edges, outcome, (id) => local.start.given?.has(id) === true);
     if (decided?.ok === false) {
       failRun({ ...decided.failure, node });
       return;

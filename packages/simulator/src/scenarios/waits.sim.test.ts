@@ -179,3 +179,18 @@ test('[WAIT7] a mocked call is not made, also behind a wait; `only` names the re
   const alone = await play(nodes, edges, () => ({ given, only: ['write'] }));
   expect([[...alone.answer.results.keys()], alone.stored]).toEqual([['write'], '1']);
 });
+
+test('[WAIT1] a condition that was decided before a wait does not need its result again', async () => {
+  const { answer, result } = await play(
+    [
+      { id: 'amount', function: 'echo', arguments: { a: 900 } },
+      { id: 'review', function: 'echo' },
+      { id: 'ok', wait: {} },
+    ],
+    [
+      { from: 'amount', to: 'review', parameter: 'a', when: 'result > 500' },
+      { from: 'review', to: 'ok' },
+    ],
+  );
+  expect([answer.failure, result]).toEqual([undefined, 'ok']);
+});

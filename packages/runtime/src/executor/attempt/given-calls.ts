@@ -1,7 +1,7 @@
 /**
  * Converts between the outcomes of calls and the entries of a checkpoint.
  */
-import type { NodeOutcome } from '@stormglass/core';
+import { type DagEdge, type NodeId, type NodeOutcome, takenEdges } from '@stormglass/core';
 import type { Given, GivenOutcomes } from '../../protocol/values/given.ts';
 import type { CallOutcome } from './call-end.ts';
 
@@ -43,4 +43,21 @@ export function givenOf(outcome: NodeOutcome, isNeeded: boolean): Given {
   if (outcome.status === 'returned')
     return { status: 'returned', value: isNeeded ? outcome.value : undefined, ...markOf(outcome) };
   return outcome.status === 'failed' ? { status: 'failed', failure: outcome.failure } : outcome;
+}
+
+/**
+ * Like `takenEdges`, for a node whose outcome may be given. A checkpoint drops a result once the nodes behind
+ * it have ended, so the conditions of the edges to those nodes must not fail for the missing value.
+ */
+export function edgesTakenBy<Edge extends DagEdge>(
+  node: NodeId,
+  edges: readonly Edge[],
+  outcome: NodeOutcome,
+  isGiven: (node: NodeId) => boolean,
+): ReturnType<typeof takenEdges<Edge>> {
+  const taken = takenEdges(edges, outcome);
+  if (taken.ok || outcome.status !== 'returned' || outcome.value !== undefined || !isGiven(node))
+    return taken;
+  const undecided = edges.filter(({ to }) => !isGiven(to));
+  return takenEdges(undecided, outcome);
 }

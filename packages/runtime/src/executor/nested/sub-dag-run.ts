@@ -14,7 +14,6 @@ import {
   type NodeOutcome,
   type Session,
   type SkipReason,
-  takenEdges,
   topologicalOrder,
   type WorkerId,
 } from '@stormglass/core';
@@ -26,7 +25,7 @@ import { argumentSources, withDefaults } from '../attempt/argument-sources.ts';
 import { type CallEnd, type CallOutcome, failedCondition, STOPPED } from '../attempt/call-end.ts';
 import { emitSkipped, emitTriggered } from '../attempt/call-events.ts';
 import { parametersOf, signaturesIn } from '../attempt/callees.ts';
-import { givenOf, isNew, pending } from '../attempt/given-calls.ts';
+import { edgesTakenBy, givenOf, isNew, pending } from '../attempt/given-calls.ts';
 import {
   inSequence,
   type Neighbours,
@@ -231,7 +230,9 @@ export class SubDagRun {
     else if (outcome.status === 'pending')
       this.#passOn(node, { outcome, session, taken: new Map() });
     else if (this.#outcome === undefined) {
-      const taken = takenEdges(this.#outgoing(node).edges, outcome);
+      const isGiven = (id: NodeId): boolean =>
+        this.#step.frame.given?.has(this.#idOf(id).path) === true;
+      const taken = edgesTakenBy(node, this.#outgoing(node).edges, outcome, isGiven);
       if (!taken.ok) this.stop(failedCondition(this.#idOf(node).path, taken.failure));
       else if (outcome.status === 'failed' && taken.value.size === 0) this.stop(outcome);
       else this.#passOn(node, { outcome, session, taken: taken.value });
