@@ -27,6 +27,9 @@ export class ClientWrites {
   constructor(history: SimHistory) {
     const byNumber = new Map<number, WriteRequest>();
     const byValue = new Map<string, readonly WriteRequest[]>();
+    /** By lock holder: the writes that its latest try was the first to send. */
+    const tries = new Map<string, readonly string[]>();
+    const locks = new Set<string>();
     for (const entry of history) {
       if (entry.kind === 'asked' && entry.write !== undefined) {
         const request = { request: entry.request };
@@ -37,13 +40,27 @@ export class ClientWrites {
         const request = byNumber.get(entry.request);
         if (request !== undefined) request.answer = entry;
       } else if (entry.kind === 'sent' && entry.capsule.kind === 'register') {
-        for (const write of entry.capsule.writes)
-          this.#tie(entry.key, write, byValue.get(JSON.stringify([entry.key, write.value])) ?? []);
+        const { key, holder, capsule } = entry;
+        const ids = capsule.writes.map((write) => idOfWrite(key, write));
+        const added = ids.filter((id) => !this.#requests.has(id));
+        if (holder !== undefined && added.length > 0) tries.set(holder, added);
+        for (const write of capsule.writes)
+          this.#tie(key, write, byValue.get(JSON.stringify([key, write.value])) ?? []);
+      } else if (
+        entry.kind === 'queued-for-locks' &&
+        !locks.has(`${entry.holder} ${entry.request}`)
+      ) {
+        locks.add(`${entry.holder} ${entry.request}`);
+        // Storage has refused the try. The answer is about the write that the gateway makes under the lock.
+        for (const id of tries.get(entry.holder) ?? []) this.#requests.set(id, []);
       }
     }
   }
 
-  /** `unknown` also for the tombstone of an expiry, which nobody has asked for. */
+  /**
+   * `unknown` also for the tombstone of an expiry, which nobody has asked for, and for a refused try, of which
+   * storage may still take a late copy.
+   */
   statusOf(key: Key, write: RegisterWrite): Status {
     const [first = 'unknown', ...others] = this.#of(key, write).map(statusOfAnswer);
     return others.every((status) => status === first) ? first : 'unknown';

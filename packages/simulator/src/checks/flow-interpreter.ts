@@ -58,8 +58,8 @@ const member = (value: unknown, name: string): unknown =>
 const EXPRESSIONS = new Map<string, (outcome: SeenOutcome) => unknown>([
   ['result.n', ({ result }) => member(result, 'n')],
   ['result.missing', () => undefined],
-  ['result.n > 1', ({ result }) => Number(member(result, 'n')) > 1],
-  ['result.n == 1', ({ result }) => member(result, 'n') === 1],
+  ['result.n != null && result.n > 1', ({ result }) => Number(member(result, 'n')) > 1],
+  ['result.n === 1', ({ result }) => member(result, 'n') === 1],
   ['error', ({ error }) => error],
   ['error.name', ({ error }) => error?.name],
   ["error.name == 'Busy'", ({ error }) => error?.name === 'Busy'],

@@ -252,6 +252,8 @@ export interface FlushEntry extends CallSite {
 export interface SentEntry {
   readonly kind: 'sent';
   readonly atUs: number;
+  /** The name under which a client's write queues for its key's lock if storage refuses it. */
+  readonly holder?: string | undefined;
   readonly key: Key;
   readonly capsule: Capsule;
 }

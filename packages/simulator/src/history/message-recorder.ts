@@ -31,6 +31,9 @@ import type { HistoryEntry } from './history.ts';
 import type { QueriedEntry } from './service-entries.ts';
 
 type CacheRequest = MessageOf<'cache.get'> | MessageOf<'cache.write'>;
+type Merge = MessageOf<'storage.merge'>;
+
+const nameOfHolder = (holder: string): string => holder.slice(holder.lastIndexOf('\n') + 1);
 
 export class MessageRecorder {
   readonly #record: (entry: HistoryEntry) => void;
@@ -62,16 +65,17 @@ export class MessageRecorder {
         break;
       case 'storage.merge':
         if (parseAddress(message.from).role === CLIENT && message.keyspace === 'user')
-          this.#onSent(message.writes);
+          this.#onSent(message.writes, message.conditions);
         else if (parseAddress(message.from).role === 'storage') this.#onSecondPhase(message.writes);
         break;
       case 'storage.commit':
-        if (parseAddress(message.from).role === CLIENT) this.#onSent(message.writes);
+        if (parseAddress(message.from).role === CLIENT)
+          this.#onSent(message.writes, message.conditions);
         break;
       case 'storage.lock': {
         if (message.ifFree === true) break;
         const { invocation, request, keys } = message;
-        const holder = invocation.slice(invocation.lastIndexOf('\n') + 1);
+        const holder = nameOfHolder(invocation);
         this.#record({ kind: 'queued-for-locks', atUs: this.#nowUs(), holder, request, keys });
         break;
       }
@@ -184,15 +188,17 @@ export class MessageRecorder {
     });
   }
 
-  #onSecondPhase(writes: MessageOf<'storage.merge'>['writes']): void {
+  #onSecondPhase(writes: Merge['writes']): void {
     for (const [changed] of writes)
       if (changed.startsWith(WATCHED_PREFIX))
         this.#record({ kind: 'second-phase', atUs: this.#nowUs(), changed });
   }
 
-  #onSent(writes: MessageOf<'storage.merge'>['writes']): void {
+  #onSent(writes: Merge['writes'], conditions?: Merge['conditions']): void {
     for (const [key, capsule] of writes) {
-      this.#record({ kind: 'sent', atUs: this.#nowUs(), key: key satisfies Key, capsule });
+      const validatedBy = conditions?.get(key)?.validatedBy;
+      const holder = validatedBy && nameOfHolder(validatedBy);
+      this.#record({ kind: 'sent', atUs: this.#nowUs(), key, capsule, ...(holder && { holder }) });
     }
   }
 }

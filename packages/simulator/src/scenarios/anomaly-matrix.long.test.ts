@@ -15,7 +15,7 @@ const everywhere = (verdict: Verdict): readonly Verdict[] => allLevels.map(() =>
 /** In the order of `allLevels`. */
 const expected: Readonly<Record<string, readonly Verdict[]>> = {
   'S1 lost update': ['x', 'x', 'both kept', 'both kept', 'both kept', 'both kept', 'ok (restart)'],
-  'S2 non-repeatable read': ['x', 'ok', 'x', 'x', 'x', 'ok', 'ok (restart)'],
+  'S2 non-repeatable read': ['x', 'ok', 'x', 'x', 'x', 'ok', 'ok'],
   'S3 going backwards': ['x', 'ok', 'x', 'x', 'ok', 'ok', 'ok'],
   'S4a photo first': ['x', 'x', 'x', 'ok', 'ok', 'ok', 'ok'],
   'S4b ACL first': ['x', 'x', 'x', 'x', 'x', 'ok (restart)', 'ok (restart)'],

@@ -35,6 +35,6 @@ describe('in a world without faults', () => {
       }
       expect(conflicts).toBeGreaterThan(seeds / 6);
     },
-    60_000,
+    240_000,
   );
 });

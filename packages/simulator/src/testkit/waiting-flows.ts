@@ -2,6 +2,7 @@
  * Random DAGs with waits, and what they compute. A wait's value follows from its path, so the interpreter
  * knows neither segments nor checkpoints, and none of the product's code.
  */
+import { isRecord } from '@stormglass/control';
 import { type DagEdge, type DagNode, must, parseCallAddress } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import { lacksEdge } from '../checks/flow-interpreter.ts';
@@ -18,16 +19,23 @@ const digestOf = (value: unknown): string =>
 const FAILED = Symbol('failed');
 const SKIPPED = Symbol('skipped');
 
-function computed(call: string, a: unknown, b: unknown): number | typeof FAILED {
-  const hash = hashOf(`${call} ${digestOf(a)} ${digestOf(b)}`);
-  return hash % 9 === 0 ? FAILED : hash % 100;
+/** Lists and sub-DAGs have no `n`, so a condition can tell them from a number. */
+interface Value {
+  readonly n: number;
 }
 
-/** `undefined` for a wait that times out. */
-export const waitValue = (path: string, question: unknown): number | undefined =>
+const isAbove = (limit: number): string => `result.n != null && result.n > ${limit}`;
+
+function computed(call: string, a: unknown, b: unknown): Value | typeof FAILED {
+  const hash = hashOf(`${call} ${digestOf(a)} ${digestOf(b)}`);
+  return hash % 9 === 0 ? FAILED : { n: hash % 100 };
+}
+
+/** `undefined` for a wait that times out, which fails a wait with a prompt. */
+export const waitValue = (path: string, question: unknown): Value | undefined =>
   path.endsWith(':pause') || hashOf(path) % 4 === 0
     ? undefined
-    : hashOf(path + digestOf(question)) % 100;
+    : { n: hashOf(path + digestOf(question)) % 100 };
 
 /** It counts its calls in a key that has the name of the run and of the call. */
 export const counted: ScenarioFunction = {
@@ -47,7 +55,7 @@ function drawNode(random: Random, id: string, parts: readonly string[]): DagNode
   const kind = drawOne(random, ['function', 'function', 'wait', ...parts.map(() => 'dag')]);
   const callee =
     kind === 'wait'
-      ? { wait: { timeoutMs: 1_000 } }
+      ? { wait: { timeoutMs: 1_000, prompt: 'Which number?' } }
       : kind === 'dag'
         ? { dag: drawOne(random, parts) }
         : { function: counted.name };
@@ -59,7 +67,7 @@ function drawNode(random: Random, id: string, parts: readonly string[]): DagNode
     continueOnError: drawChance(random, 0.5),
   };
   const repeat = {
-    while: drawOne(random, ['result > 65', 'error']),
+    while: drawOne(random, [isAbove(65), 'error']),
     max: 3,
     into: port,
     ...(drawChance(random, 0.6) && { waitMs: 10 }),
@@ -83,7 +91,7 @@ function drawDag(
       if (!drawChance(random, 0.45)) continue;
       const when = drawChance(random, 0.5)
         ? undefined
-        : drawOne(random, ['result > 30', 'else', 'error']);
+        : drawOne(random, [isAbove(30), 'else', 'error']);
       const { id: from } = drawOne(random, nodes);
       edges.push({ from, to: node.id, parameter, when, ...(when === 'error' && { value: '0' }) });
       if (when !== 'error' && drawChance(random, 0.5))
@@ -121,11 +129,12 @@ export function interpretFlow(dags: readonly ScenarioDag[]): Interpreted {
   };
   const holds = (when: string | undefined, outcome: unknown): boolean => {
     if (outcome === SKIPPED || (outcome === FAILED) !== (when === 'error')) return false;
-    return !when?.includes('>') || (typeof outcome === 'number' && outcome > Number(when.slice(9)));
+    const limit = when?.split('>')[1];
+    return limit === undefined || (isRecord(outcome) && Number(outcome['n']) > Number(limit));
   };
   const once = (node: DagNode, name: string, values: Values): unknown => {
     if (node.wait !== undefined)
-      return waitValue(name.replaceAll(/~\d/gu, ''), values['question']) ?? null;
+      return waitValue(name.replaceAll(/~\d/gu, ''), values['question']) ?? FAILED;
     if (node.dag === undefined) {
       const result = computed(name, values['a'], values['b']);
       if (result !== FAILED) calls.set(name, true);

@@ -23,7 +23,9 @@ const FLOW_COUNTER: Key = 'added by flows';
 
 /** Leaves a field out. */
 const NONE = '';
-const WHEN = [NONE, NONE, NONE, 'result.n > 1', 'result.n == 1', 'else'];
+/** A list and a sub-DAG may have no `n`, and comparing a missing value with a number fails the run. */
+const IS_ABOVE_ONE = 'result.n != null && result.n > 1';
+const WHEN = [NONE, NONE, NONE, IS_ABOVE_ONE, 'result.n === 1', 'else'];
 const WHEN_FAILED = ['error', 'error', "error.name == 'Busy'", "error.type == 'timeout'"];
 const PARAMETERS = ['left', 'left', 'right', NONE];
 const CALL_TIMEOUT_MS = 150;
@@ -109,7 +111,7 @@ function withNesting(
         continueOnError: drawChance(random, 0.4),
       };
       const repeat = {
-        while: drawOne(random, ['result.n > 1', "error.name == 'Busy'"]),
+        while: drawOne(random, [IS_ABOVE_ONE, "error.name == 'Busy'"]),
         max: 2,
         into: 'right',
       };
