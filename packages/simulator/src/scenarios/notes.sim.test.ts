@@ -92,7 +92,7 @@ test('[NOTE1] a start shares the fate of its call’s writes', async () => {
   await play(scripts, async (handle) => {
     await run(handle, 'fails');
     await run(handle, 'catches', { isDryRun: true });
-    await run(handle, 'flushes', { isDryRun: true });
+    await run(handle, 'flushes', { consistency: 'lww', isDryRun: true });
     expect(await allNotes(handle)).toEqual([]);
     const { results, invocation: by } = await run(handle, 'catches', {
       consistency: 'causal',
@@ -100,7 +100,7 @@ test('[NOTE1] a start shares the fate of its call’s writes', async () => {
     });
     const id = JSON.parse(results.get('catches')!);
     expect(await allNotes(handle)).toMatchObject([{ id, by, depth: 4, consistency: 'causal' }]);
-    await run(handle, 'flushes');
+    await run(handle, 'flushes', { consistency: 'lww' });
     expect(givenOf(await allNotes(handle))).toEqual(['flushed', 'kept']);
   });
 });

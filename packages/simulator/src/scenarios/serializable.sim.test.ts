@@ -110,6 +110,7 @@ describe('a key changes while a run works', () => {
     *look(mustExist: unknown) {
       const value = yield* get('k');
       yield* work(20);
+      yield* get('later');
       if (value === undefined && mustExist === true) throw new Error('k is missing');
       return value ?? 'absent';
     },
@@ -125,7 +126,8 @@ describe('a key changes while a run works', () => {
         scripts,
         clients: [
           [calling('look', 'look', SERIAL, [mustExist])],
-          [wait(10), { do: 'put', key: 'k', value: 'new' }],
+          // The run finds `k` absent and `later` present, which was never so.
+          [wait(10), { do: 'put', key: 'k', value: 'new' }, { do: 'put', key: 'later', value: 1 }],
         ],
       });
       expect(played.answers).toMatchObject([{ result: 'new', attempts: 2 }]);
@@ -134,6 +136,14 @@ describe('a key changes while a run works', () => {
       expect([read, Object.keys(found ?? {}).length]).toEqual([{}, 1]);
     },
   );
+
+  test('[VAL2] a run that only reads passes if its versions were current together', async () => {
+    const played = await play({
+      scripts,
+      clients: [[calling('look', 'look', SERIAL)], [wait(10), { do: 'put', key: 'k', value: 'new' }]],
+    });
+    expect(played.answers).toMatchObject([{ result: 'absent', attempts: 1 }]);
+  });
 
   test('[VAL2] a run that throws on what is current fails immediately', async () => {
     const played = await play({ scripts, clients: [[calling('look', 'look', SERIAL, [true])]] });
@@ -176,13 +186,20 @@ describe('a key changes while a run works', () => {
     expect(played.answers.at(-1)).toMatchObject({ result: 2, attempts: 2 });
   });
 
-  test('[VAL7] plain puts are never refused, and the run gives up after six validations', async () => {
-    const puts = times(40, (value): ClientStep[] => [{ do: 'put', key: 'k', value }, wait(5)]);
+  test('[VAL7] puts at lww are never refused, and the run gives up after six validations', async () => {
+    const puts = times(40, (value) => [calling('set', `set${value}`, 'lww', [value]), wait(5)]);
     const played = await play({
-      scripts,
-      clients: [[calling('look', 'look', SERIAL)], puts.flat()],
+      scripts: {
+        set: (value) => put('k', value),
+        *copy() {
+          yield* put('copy', yield* scripts.look(false));
+        },
+      },
+      clients: [[calling('copy', 'copy', SERIAL)], puts.flat()],
     });
-    expect(played.answers).toMatchObject([{ failure: 'serialization-failure', attempts: 6 }]);
+    expect(played.answers.filter(({ failure }) => failure !== undefined)).toMatchObject([
+      { invocation: 'copy', failure: 'serialization-failure', attempts: 6 },
+    ]);
     expect(played.valueOf('k')).toBe(39);
   });
 });
