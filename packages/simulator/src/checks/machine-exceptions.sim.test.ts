@@ -98,9 +98,13 @@ async function restAfterFullEngine(options = {}) {
     clients: [[step, { do: 'put', key: 'k', value: 1 }]],
     machines: { count: 1, leaseMs: 4_000, faults: [full], hasServices: true },
   };
+  // An idle machine has two turns a second, and a long chain of promises would take until it has room again.
+  const steerMachines = async ({ queue }) => {
+    for (let atMs = 1_000; atMs < 2_000; atMs += 10) queue.after(atMs * 1_000, () => undefined);
+  };
   const { simulation, violations } = await runSchedule(
     { seed: '1', scenario },
-    { isStrict: false, keepsEvents: false, ...options },
+    { isStrict: false, keepsEvents: false, steerMachines, ...options },
   );
   return {
     resumes: simulation.history.flatMap(({ what, outcome }) => (what === 'resume' ? outcome : [])),

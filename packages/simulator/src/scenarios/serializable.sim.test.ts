@@ -140,7 +140,10 @@ describe('a key changes while a run works', () => {
   test('[VAL2] a run that only reads passes if its versions were current together', async () => {
     const played = await play({
       scripts,
-      clients: [[calling('look', 'look', SERIAL)], [wait(10), { do: 'put', key: 'k', value: 'new' }]],
+      clients: [
+        [calling('look', 'look', SERIAL)],
+        [wait(10), { do: 'put', key: 'k', value: 'new' }],
+      ],
     });
     expect(played.answers).toMatchObject([{ result: 'absent', attempts: 1 }]);
   });
