@@ -154,8 +154,10 @@ test('the handler after a loop runs once, and leads to no further run', async ()
 });
 
 const FAILS_ONCE = `async (cloud, order = 0) => {
-  await post(order + '/' + cloud.invocation.key);
+  const path = order + '/' + cloud.invocation.key;
+  await post(path);
   if (!(await cloud.get('fixed'))) throw new Error('Planned.');
+  return path;
 }`;
 
 test('the retry of a function keeps its arguments and its key, even after a rename', async () => {
@@ -172,7 +174,8 @@ test('the retry of a function keeps its arguments and its key, even after a rena
   const last = await retry('bill');
   expect([last.code, (await retry('bill')).invocation]).toEqual([200, last.invocation]);
   expect(await find(last.invocation)).toMatchObject({ arguments: { order: 7 } });
-  expect(sent()).toEqual(Array.from({ length: 4 }, () => sent()[0]));
+  // Each retry makes the same request, and so gets the recorded response.
+  expect([last.result, sent().length]).toEqual([sent()[0], 1]);
 });
 
 test('a handler can be retried, and the run that it handles cannot', async () => {
@@ -190,7 +193,7 @@ test('a handler can be retried, and the run that it handles cannot', async () =>
   expect(await retry('order', handledBy)).toMatchObject({ code: 400 });
   const again = await retry('refund', handledBy);
   expect(await find(again.invocation)).toMatchObject({ status: 'succeeded', handles: invocation });
-  expect(sent()).toEqual([sent()[0], sent()[0]]);
+  expect(sent()).toEqual([again.result]);
 });
 
 test('neither a synchronous call nor a run that has committed is retried', async () => {
@@ -453,6 +456,11 @@ test.each([
     ...dag,
     onFailure: { function: 'undo', when: "error.type == 'cancelled'" },
   });
+  // The retry gets the recorded response to its first request, and sends the second.
+  await define(
+    'close',
+    "async () => { await post('mail'); await post('mail'); throw new Error('Planned.') }",
+  );
   const retry = await accept('dags/d', undefined, { rerun: { invocation: id } });
   expect(await ended(retry)).toMatchObject({ status: 'failed' });
   expect(await cancel({ ids: [retry], status: 'failed' })).toMatchObject({ cancelled: [retry] });
@@ -494,7 +502,11 @@ test('a cancellation aborts cloud.signal, and nothing leaves the run after it', 
   await cancel({ ids: [id] });
   await settled();
   const { events } = await send('GET', `invocations/${id}/trace`);
-  expect(events.flatMap(({ text }) => text ?? [])).toEqual(['The run was cancelled.', 'continues']);
+  expect(events.flatMap(({ text }) => text ?? [])).toEqual([
+    'The run was cancelled.',
+    'continues',
+    expect.stringContaining('got no response. The service may have acted'),
+  ]);
   expect([sent(), (await send('GET', 'keys/late')).code]).toEqual([['slow'], 404]);
   expect(await send('GET', `invocations/${id}`)).toMatchObject({
     status: 'cancelled',

@@ -292,7 +292,7 @@ test('a delayed start runs the newest version that takes its values, else the on
     'hi ann',
     'old ann',
   ]);
-  expect([ends[1].functionVersions, ends[6].dagVersion]).toEqual([{ renamed: 1 }, 2]);
+  expect([ends[1].functionVersions, ends[6].dagVersion]).toEqual([{ renamed: 1, helper: 1 }, 2]);
 });
 
 test('a suspended run is cancelled, and keeps what it has committed', async () => {
@@ -639,24 +639,32 @@ test('a kept secret outlasts a restart, even if the wait is overdue then', async
   expect(await endOf(invocation)).toMatchObject({ result: true });
 });
 
-test("a suspended run has its caller's credentials only if its arguments do", async () => {
-  const { server, cluster, register } = await start();
+test("a suspended run has its caller's credentials only sealed, and continues with them", async () => {
+  const { server, cluster, register, resume, endOf } = await start();
+  await register('functions/use', {
+    source: 'export default (value) => /^Bearer q7Zk-.*-ada$/.test(value)',
+  });
   const isSaved = async (dag: string, source: string) => {
     await register(`functions/${dag}`, { source });
     await register(`dags/${dag}`, {
-      nodes: [{ id: 'ask', function: dag }, APPROVAL.nodes[1]],
-      edges: [APPROVAL.edges[0]],
+      nodes: [{ id: 'ask', function: dag }, APPROVAL.nodes[1], { id: 'use', function: 'use' }],
+      edges: [
+        APPROVAL.edges[0],
+        { from: 'ok', to: 'use' },
+        { from: 'ask', to: 'use', parameter: 'value' },
+      ],
     });
     const url = await endpointsOf(server.send).trigger(dag, {}, { dag });
     const headers = { authorization: 'Bearer q7Zk-token-of-ada' };
     const id = (await call(`${url}/${dag}`, { headers })).json.invocation;
     const record = Buffer.from(await cluster.ownStore.load(`suspended/${id}`));
     const { waits } = (await server.send('GET', `/api/v1/invocations/${id}`)).json();
-    return [record.includes('token-of-ada'), waits[0].question];
+    await resume(id);
+    return [record.includes('token-of-ada'), waits[0].question, (await endOf(id)).result];
   };
-  expect(await isSaved('blind', 'export default () => 1')).toEqual([false, 1]);
+  expect(await isSaved('blind', 'export default () => 1')).toEqual([false, 1, false]);
   const echo = 'export default (request) => request.headers.authorization';
-  expect(await isSaved('echo', echo)).toEqual([true, '[masked]']);
+  expect(await isSaved('echo', echo)).toEqual([false, '[masked]', true]);
 });
 
 test("what a cancelled run's record keeps for a retry lacks its caller's credentials", async () => {
@@ -930,9 +938,9 @@ const PAY = `export default async (order, cloud) => {
   await cloud.put('paid', 600);
   if (order.flushes) await cloud.flush();
   await cloud.update('sold', (sold = 0) => sold + 10);
-  const { key, id } = cloud.invocation;
+  const { key, id, retry } = cloud.invocation;
   const random = crypto.randomUUID();
-  const keys = { key, id, order: 'pay-' + order.id, random };
+  const keys = { key, id, order: 'pay-' + order.id, random, retry: 'try-' + retry };
   keys.secret = order.key === 'secret' && 'pay-' + cloud.secret('BANK');
   const headers = order.key ? { 'Idempotency-Key': keys[order.key] } : {};
   if (!(await fetch(order.url, { method: 'POST', headers })).ok) throw new Error('The bank is down');
@@ -1042,8 +1050,8 @@ test('effects tell what a checkpoint has kept, what a failure has dropped, and w
 
 test('a retry asks first unless the idempotency key will be the same again', async () => {
   const { send, register, accept, argumentsOf, finalEffectsOf, mock } = await startCheckout();
-  const judge = async (key?: string) => {
-    const effects = await finalEffectsOf(await accept(argumentsOf({ key })));
+  const judge = async (key?: string, body = {}) => {
+    const effects = await finalEffectsOf(await accept({ ...argumentsOf({ key }), ...body }));
     expect(effects.committed).toEqual([]);
     return `${effects.requests[0].idempotencyKey} ${retryAsksFirst(effects)}`;
   };
@@ -1051,7 +1059,9 @@ test('a retry asks first unless the idempotency key will be the same again', asy
   const edges = CHECKOUT.edges.slice(1, 2);
   await register('dags/d', { nodes: [hold, pay], edges });
   expect(await judge()).toBe('none true');
-  expect(await judge('random')).toBe('changed true');
+  expect(await judge('retry', { onMismatch: 'send' })).toBe('changed true');
+  // The second try goes out under the first one's key.
+  expect(await judge('random')).toBe('unproven true');
   // It is the same in both tries, but a retry makes it again.
   expect(await judge('id')).toBe('unproven true');
   await register('dags/d', { nodes: [hold, { id: 'pay', function: 'pay' }], edges });
