@@ -30,7 +30,8 @@ async function start(restarts?, prepare?) {
   if (restarts === undefined) {
     await put('functions/starter', { source: STARTING });
     await put('functions/reads', { source: `export default (cloud, key) => cloud.get(key)` });
-    await put('functions/mirror', { source: MIRRORING });
+    // At `serializable` a held run would restart when it is freed, and get its key's newest value.
+    await put('functions/mirror', { source: MIRRORING, consistency: 'lww' });
   }
   /** Oldest first. */
   const runsOf = async (trigger: string) =>
