@@ -93,7 +93,9 @@ function bodyTests(): void {
 function bundleTests(): void {
   test('the list, the bundle and a prune include Python functions', async ({ api, unique }) => {
     const name = unique('inc');
-    await put(api, name);
+    const deploy = { ...DEPLOY, project: name };
+    const functions = [{ name, language: 'python', source: INC }];
+    await api.http.send('POST', '/api/v1/bundles', { ...deploy, functions });
     for (const path of ['functions', 'bundle']) {
       const { body } = await api.http.send<{ functions: FunctionDetail[] }>(
         'GET',
@@ -104,9 +106,9 @@ function bundleTests(): void {
         path,
       ).toContain(name);
     }
-    const bundle = { ...DEPLOY, prune: true };
+    const bundle = { ...deploy, prune: true };
     const planned = await api.http.send('POST', '/api/v1/bundles?dryRun=true', bundle);
-    expect(planned.body).toMatchObject({ deleted: expect.arrayContaining([`functions/${name}`]) });
+    expect(planned.body).toMatchObject({ deleted: [`functions/${name}`] });
   });
 
   test('a deploy loads the module first, and can be rolled back', async ({ api, unique }) => {
