@@ -1,5 +1,5 @@
 /** Lets a row of the panel answer `openPanel`. */
-import { type RefObject, useEffect, useEffectEvent } from 'react';
+import { type RefObject, useDeferredValue, useEffect, useEffectEvent } from 'react';
 import { useStore } from 'zustand';
 import { forgetAskedRow, panelStore } from '../../base/document/panel-store.ts';
 
@@ -45,6 +45,8 @@ export function useAskedRow(
 /** A request that no row answers goes to the first field of the box. */
 export function useAnyAskedRow(box: RefObject<HTMLElement | null>): void {
   const asked = useStore(panelStore, (state) => state.asked);
+  // A fold opens first, and then its rows answer. React renders that before a deferred value, however late.
+  const haveFoldsOpened = useDeferredValue(asked ?? '', '') === asked;
   useEffect(() => {
     if (asked === undefined) return undefined;
     const answer = () => {
@@ -52,8 +54,8 @@ export function useAnyAskedRow(box: RefObject<HTMLElement | null>): void {
       focusIn(box);
     };
     if (asked === 'first') return answer();
-    // A fold opens first, and then its rows answer.
+    if (!haveFoldsOpened) return undefined;
     let frame = requestAnimationFrame(() => (frame = requestAnimationFrame(answer)));
     return () => cancelAnimationFrame(frame);
-  }, [asked, box]);
+  }, [asked, haveFoldsOpened, box]);
 }
