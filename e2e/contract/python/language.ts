@@ -9,8 +9,8 @@ import type { ApiDriver } from '../../drivers/api-driver.ts';
 import { invoke, lambdaClientOf } from '../../drivers/lambda-client.ts';
 import { expect, test } from './python-fixture.ts';
 
-const putPython = (api: ApiDriver, name: string, source: string) =>
-  api.putFunction(name, source, { language: 'python', timeoutMs: 30_000 });
+const putPython = (api: ApiDriver, name: string, source: string, more: object = {}) =>
+  api.putFunction(name, source, { language: 'python', timeoutMs: 30_000, ...more });
 
 async function putEndpoint(api: ApiDriver, name: string, more: object = {}): Promise<string> {
   const http = { path: `/${name}`, method: 'POST', auth: 'none', ...more };
@@ -182,6 +182,7 @@ function httpTests(): void {
       return [response.status, response.headers.get('content-type'), await response.json()];
     };
     for (const read of ['httpMethod', 'rawPath']) {
+      const form = read === 'rawPath' ? 'lambda' : 'lambda-1.0';
       await putPython(
         api,
         py,
@@ -189,12 +190,13 @@ function httpTests(): void {
 def lambda_handler(event, context):
     event["${read}"]
     return {"statusCode": 201, "body": json.dumps([event[one] for one in ${fields}])}`,
+        { form },
       );
       await api.putFunction(
         js,
         `export const handler = async (event) => event.${read} &&
           { statusCode: 201, body: JSON.stringify(${fields}.map((one) => event[one])) }`,
-        { form: read === 'rawPath' ? 'lambda' : 'lambda-1.0' },
+        { form },
       );
       expect(await call(py), read).toEqual(await call(js));
     }
@@ -259,6 +261,8 @@ function streamTests(): void {
         while cloud.get("${name}") is None: cloud.sleep(10)
         yield b"\\xff"
     return {"statusCode": 201, "headers": {"content-type": "text/csv"}, "body": rows()}`,
+      // A serializable stream with a write would keep the polled key locked.
+      { consistency: 'lww' },
     );
     const url = await putEndpoint(api, name, { method: 'GET', stream: true });
     const refused = await fetch(`${url}?qty=three`);

@@ -75,8 +75,10 @@ function refusalInPython({ form, files = {}, blobs = {} }: FunctionBody): Failur
   const inner = paths.values().find(isInFile);
   if (inner !== undefined)
     return invalid(`The folder of ${shown(inner)} is also listed as a file of the function.`);
-  return isAdapted(form)
-    ? invalid(`Python has the forms ports, lambda, openlambda and cloudburst, but not ${form}.`)
+  return isAdapted(form) && form !== 'lambda-1.0'
+    ? invalid(
+        `Python has the forms ports, lambda, lambda-1.0, openlambda and cloudburst, but not ${form}.`,
+      )
     : undefined;
 }
 
