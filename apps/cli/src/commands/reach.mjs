@@ -15,7 +15,7 @@ export async function reach({ server, operands: [version = ''], options }) {
    * @type {{ groups: { step: number, kind: string, group: string, count: number }[], rows: object[],
    *   gaps: { reason: string, detail: string }[] }}
    */
-  const { groups, rows, gaps } = await server.get(`/reach?${query}`);
+  const { groups, rows, gaps } = await server.get(`/reach?${query.toString()}`);
   if (options.json) for (const row of rows) await print(JSON.stringify(row));
   else {
     await printRows(

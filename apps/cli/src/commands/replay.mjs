@@ -59,7 +59,7 @@ async function publishedNames({ server }) {
     let cursor;
     do {
       const page = await server.get(
-        `/${kind}?${new URLSearchParams({ ...(cursor && { cursor }) })}`,
+        `/${kind}?${new URLSearchParams({ ...(cursor && { cursor }) }).toString()}`,
       );
       for (const { name } of page[kind]) names.push(`${kind}/${name}`);
       ({ cursor } = page);
@@ -75,7 +75,7 @@ async function bodyOf(call) {
   if (last !== undefined && !(Number.isInteger(last) && last >= 1 && last <= RUNS_MAX))
     throw wrongUsage(`'--last' takes a whole number from 1 to ${RUNS_MAX}.`);
   const { draft, changed = [] } = options.published ? {} : await draftOfFolder(call);
-  const drafted = Object.entries(draft ?? {}).flatMap(([kind, list = []]) =>
+  const drafted = Object.entries(draft ?? {}).flatMap(([kind, list]) =>
     list.map(({ name }) => `${kind}/${name}`),
   );
   if (operands.length === 0) {

@@ -421,7 +421,7 @@ test('a run counts as that of the editor only while its code is shown', async ()
     () => typeSource(pair, PAIR_SOURCE),
     () => api.putFunction(one, 'export default () => 1').then(() => loadFunctions(backend)),
   ]) {
-    await step();
+    await Promise.resolve(step());
     verdicts.push(await ranShownCode(backend, program));
   }
   expect(verdicts).toEqual([true, true, false, true, false]);

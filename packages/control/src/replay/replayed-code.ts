@@ -128,9 +128,8 @@ export class ReplayedCode {
     kind: Program['kind'],
     name: string,
   ): Pick<RunFact, 'version' | 'digest'> {
-    const found: Dag | FunctionDefinition | undefined = this.#catalog
-      .lookup(definitions)
-      [kind](name);
+    const lookup = this.#catalog.lookup(definitions);
+    const found: Dag | FunctionDefinition | undefined = lookup[kind](name);
     const version = found && 'savedVersion' in found ? found.savedVersion : found?.version;
     return { version: Math.max(0, version ?? 0), digest: found && codeDigestOf(found) };
   }

@@ -175,7 +175,11 @@ test('losses that nobody hears of enter To do', async () => {
   await define('paid', "(id, cloud) => cloud.resume(id, 'paid', 1)");
   await accept('functions/paid', { id });
   const reasons = (await toDo()).map((run) => run.needsPerson?.[0].type ?? run.error.type);
-  expect(reasons.toSorted()).toEqual(['lost-work', 'missed-resume', 'rolled-back']);
+  expect(reasons.toSorted((a, b) => a.localeCompare(b))).toEqual([
+    'lost-work',
+    'missed-resume',
+    'rolled-back',
+  ]);
 });
 
 test('no record shows a credential, and only a retry of the published code gets it back', async () => {

@@ -12,6 +12,7 @@ const IN_BOTH = 'tatusCode"';
 const DEPTH_MAX = 500;
 
 const data = new WeakSet<object>();
+// oxlint-disable-next-line typescript/unbound-method -- these are called through `apply` with their receiver
 const { add, has } = WeakSet.prototype;
 const { hasOwn } = Object;
 let hasData = false;

@@ -96,7 +96,7 @@ export function install(entry: UserFunction, position: number): void {
 export function watchReturn(slot: number, result: unknown): void {
   if (typeof result === 'object' && result !== null && getPrototypeOf(result) === promisePrototype)
     void subscribe(
-      result as Promise<unknown>,
+      result,
       (value) => {
         if (!isGenerator(value)) noteReturn(slot);
       },

@@ -90,7 +90,8 @@ export const isNoPosition = (value: unknown): boolean =>
   (typeof value === 'object' && Object.keys(value ?? {}).length === 0);
 
 export const flagOf = (value: unknown): boolean | undefined =>
-  /^(?:true|false)$/iu.test(String(value)) && typeof value !== 'object'
+  (typeof value === 'string' || typeof value === 'boolean') &&
+  /^(?:true|false)$/iu.test(String(value))
     ? /^t/iu.test(String(value))
     : undefined;
 
