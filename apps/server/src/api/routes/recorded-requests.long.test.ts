@@ -80,13 +80,13 @@ test('the record has no credential of the caller, and no body with keepBodies: f
   await serve('login', chargeAt(service.url), { keepBodies: false });
   const recordOf = async (name: string) => {
     const headers = { 'content-type': 'application/json', cookie: 'sid=own-session' };
-    await call(`${base}/${name}`, { ...postJson({ pin: '4711' }), headers });
+    await call(`${base}/${name}`, { ...postJson({ sku: '4711' }), headers });
     const { invocations } = await get(`?function=${name}`);
     return get(`/${invocations[0].invocation}/requests/1`);
   };
   expect(await recordOf('kept')).toMatchObject({
     headers: expect.arrayContaining([['x-for', '[masked]']]),
-    body: '{"pin":"4711"}',
+    body: '{"sku":"4711"}',
   });
   expect(await recordOf('login')).toEqual({
     ...{ method: 'POST', url: `${service.url}/charge`, headers: [] },
