@@ -89,8 +89,7 @@ export function valueOfArguments(
   return { text: `{${whole.join(',')}}`, ...(cuts.length > 0 && { cut: cuts.join(',') }) };
 }
 
-const isSafeMethod = (method: string): boolean =>
-  ['GET', 'HEAD', 'OPTIONS'].includes(method);
+const isSafeMethod = (method: string): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method);
 
 /** A result that is an error. The stack is left out, since every edit above the error changes it. */
 export const failedResult = ({

@@ -92,7 +92,8 @@ function causeOf({ kind, request, earlier }: StoppedRequest): string {
       `${earlier.url === request.url ? 'but with a different body' : 'for a different URL'}. ` +
       'The service would treat the two requests as one.'
     );
-  const answer = earlier.status === undefined ? 'no complete answer' : `the answer ${earlier.status}`;
+  const answer =
+    earlier.status === undefined ? 'no complete answer' : `the answer ${earlier.status}`;
   const received = `${withKey(earlier)}, and received ${answer}`;
   return kind === 'replaced'
     ? `${sent}, ${received}. After a restart it made this different request instead.`
