@@ -240,6 +240,10 @@ const storageLock = z.object({
   activity: z.string().optional(),
   /** Do not queue. If a lock is taken, the reply is a conflict. */
   ifFree: z.boolean().optional(),
+  /** The run keeps these locks while it waits for further ones, in any order. */
+  cannotYield: z.literal(true).optional(),
+  /** Do not queue behind a request that `cannotYield`. The reply is then a conflict that names the lock. */
+  givesWay: z.literal(true).optional(),
   /** The run accepts values that are not yet durable, so the reply need not wait for them to be saved. */
   readsEarly: z.literal(true).optional(),
   /**

@@ -127,9 +127,30 @@ export class RunLocks {
     readsEarly: boolean,
     then: (versions: Dependencies, early: EarlyValues) => void,
   ): void {
+    this.#take(invocation, { keys, readsEarly, givesWay: !this.has(invocation.id) }, then);
+  }
+
+  /**
+   * With `givesWay`, the run does not wait behind a run that cannot restart while it claims other keys, which
+   * that run may need next. A run that has kept its locks has sent a request that relies on them.
+   */
+  #take(
+    invocation: Invocation,
+    wanted: {
+      readonly keys: ReadonlySet<Key>;
+      readonly readsEarly: boolean;
+      readonly givesWay: boolean;
+    },
+    then: (versions: Dependencies, early: EarlyValues) => void,
+  ): void {
+    const { keys, readsEarly } = wanted;
+    const givesWay = wanted.givesWay && keys.size > 1;
     const locking = this.#lockingOf(invocation);
     const again = [...locking.asked];
-    const added = this.#asksFor(locking, keys, readsEarly ? { readsEarly } : {});
+    const added = this.#asksFor(locking, keys, {
+      ...(readsEarly && { readsEarly }),
+      ...(givesWay && { givesWay }),
+    });
     const askAgain = (): void => {
       this.release(invocation.id);
       this.take(invocation, keys, readsEarly, then);
@@ -138,7 +159,9 @@ export class RunLocks {
     // again at every key.
     const giveWay = (key: Key): void => {
       this.release(invocation.id);
-      this.take(invocation, new Set([key]), false, () => this.take(invocation, keys, false, then));
+      this.take(invocation, new Set([key]), false, () =>
+        this.#take(invocation, { keys, readsEarly: false, givesWay: true }, then),
+      );
     };
     locking.wait = { mayYield: true, onVictim: giveWay };
     const bePatientFor = (delayMs: number): void => {
@@ -147,7 +170,7 @@ export class RunLocks {
       locking.cancelTimeout = this.#options.ports.timers.after(delayMs, askAgain);
     };
     bePatientFor(LOCK_EXTENSION_MS);
-    this.#askInTurn(locking, added, nothingGranted(), (some) => {
+    const onAdded = (some: Granted): void => {
       // Request the held locks again, because one may have expired and gone to another run.
       bePatientFor(LOCK_TTL_MS);
       this.#askInTurn(locking, again, some, ({ versions, early }) => {
@@ -155,7 +178,9 @@ export class RunLocks {
         this.#endWait(locking);
         then(versions, readsEarly ? early : new Map());
       });
-    });
+    };
+    const onTaken = givesWay ? ({ key }: Conflict) => giveWay(key) : undefined;
+    this.#askInTurn(locking, added, nothingGranted(), onAdded, onTaken);
   }
 
   /**
@@ -170,7 +195,8 @@ export class RunLocks {
   ): void {
     const locking = this.#lockingOf(invocation);
     locking.wait = { mayYield: false, onVictim: (key) => onDeadlock(shownKeyOf(key)) };
-    this.#askInTurn(locking, this.#asksFor(locking, keys), nothingGranted(), ({ versions }) => {
+    const asks = this.#asksFor(locking, keys, { cannotYield: true });
+    this.#askInTurn(locking, asks, nothingGranted(), ({ versions }) => {
       this.#endWait(locking);
       then(versions);
     });
@@ -268,7 +294,7 @@ export class RunLocks {
   #asksFor(
     { invocation, held }: Locking,
     keys: ReadonlySet<Key>,
-    manner: Pick<Ask['message'], 'ifFree' | 'readsEarly'> = {},
+    manner: Pick<Ask['message'], 'ifFree' | 'readsEarly' | 'cannotYield' | 'givesWay'>,
   ): readonly Ask[] {
     const { ring, requests } = this.#options;
     const missing = new Set(keys.values().map(lockOf)).difference(held);

@@ -22,8 +22,8 @@
  * it. A request enters the queues of all its keys in one step,
  * so two requests are in the same order in every queue that they share, and cannot wait
  * for each other on this node. Runs ask the nodes in one fixed order, which extends this to the cluster. (A
- * run that cannot restart takes its locks one by one, and the scheduler detects its deadlocks.) The tries
- * of one request share a place, since only one of them can commit.
+ * run that cannot restart takes its locks one by one. Others give way to it, and the scheduler detects the
+ * deadlocks that remain.) The tries of one request share a place, since only one of them can commit.
  *
  * Tests: the simulator's serializable.sim.test.ts and hot-queues.sim.test.ts make runs compete for keys,
  * and stalled-holders.sim.long.test.ts covers holders that make no progress.
@@ -45,6 +45,8 @@ export interface LockRequest {
   readonly keys: readonly Key[];
   /** The keys whose locks the run may hold together with other runs that only read them. */
   readonly shared?: ReadonlySet<Key> | undefined;
+  /** The run keeps these locks while it waits for further ones, in any order. */
+  readonly cannotYield?: boolean | undefined;
   /** The unsafe request that the holder is waiting for, to name in the errors of the runs behind it. */
   readonly activity?: string | undefined;
   /** Set while the run waits for a lock, here or at another node. */
@@ -59,7 +61,7 @@ interface Claim extends Pick<LockRequest, 'id' | 'onHeld'> {
 }
 
 /** A position in the queues of some keys. It is removed when its last claim ends. */
-interface Place extends Pick<LockRequest, 'holder' | 'keys' | 'shared'> {
+interface Place extends Pick<LockRequest, 'holder' | 'keys' | 'shared' | 'cannotYield'> {
   readonly claims: Set<Claim>;
   isHeld: boolean;
   waiters?: LockWaiters | undefined;
@@ -122,6 +124,24 @@ export class KeyLocks {
     const taken = request.keys.find((key) => place === undefined || !this.#isAtHead(place, key));
     this.unlock(request.id);
     return taken ?? request.keys[0];
+  }
+
+  /**
+   * Ends a new request that would wait behind one that cannot yield, and returns the key at which it would.
+   * The other run may ask for another key of this request next, and the two would wait for each other.
+   */
+  refuseBehindUnyielding({ id, holder, keys, shared }: LockRequest): Key | undefined {
+    if (this.#claims.has(id)) return undefined;
+    // The reply to the first copy of the request may be lost.
+    if (this.#ended.has(id)) return keys[0];
+    const blocked = keys.find((key) => {
+      const ahead = [...(this.#queues.get(key) ?? [])].filter((place) => place.holder !== holder);
+      const isSharedByAll =
+        shared?.has(key) === true && ahead.every((place) => place.shared?.has(key) === true);
+      return !isSharedByAll && ahead.some(({ cannotYield }) => cannotYield === true);
+    });
+    if (blocked !== undefined) this.unlock(id);
+    return blocked;
   }
 
   /**
@@ -188,8 +208,8 @@ export class KeyLocks {
     return claim;
   }
 
-  #enter({ holder, keys, shared }: LockRequest): Place {
-    const place = { holder, keys, shared, claims: new Set<Claim>(), isHeld: false };
+  #enter({ holder, keys, shared, cannotYield }: LockRequest): Place {
+    const place = { holder, keys, shared, cannotYield, claims: new Set<Claim>(), isHeld: false };
     this.#places.set(holder, place);
     for (const key of keys) {
       this.#queues.set(key, (this.#queues.get(key) ?? new Set<Place>()).add(place));

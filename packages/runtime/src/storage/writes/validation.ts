@@ -238,6 +238,8 @@ export class Validation {
       invocation,
       keys: names,
       ifFree,
+      cannotYield,
+      givesWay,
       readsEarly,
       waiters,
       activity,
@@ -280,8 +282,15 @@ export class Validation {
         behind: [],
         isHolder: true,
       });
+    const unyielding = givesWay && locks.refuseBehindUnyielding(asked);
+    if (unyielding !== undefined) {
+      this.withCurrent([unyielding], () =>
+        reply({ ...this.#conflict(shownKeyOf(unyielding), 'locked'), key: unyielding }, []),
+      );
+      return;
+    }
     if (ifFree !== true) {
-      locks.lock(asked);
+      locks.lock({ ...asked, cannotYield });
       const blocker = waiters && locks.blockerOf(asked.id);
       if (blocker) ports.transport.send(from, { type: 'scheduler.blocked', request, ...blocker });
       return;
