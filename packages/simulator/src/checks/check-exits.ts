@@ -6,14 +6,12 @@ import type { EffectsEntry, RequestedEntry } from '../history/controller-entries
 import type { SimHistory } from '../history/history.ts';
 import { exitKeyOf, exitNameOf, type ExitStep } from '../schedule/exit-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
+import { calmRequestsIn } from './calm-requests.ts';
 import { type Meet, UNCOUNTED } from './promises.ts';
 import type { Violation } from './violation.ts';
 
 /** After these a synchronous run may have committed or not, and a retry may have begun or not. */
 const OPEN_OUTCOMES = new Set(['unanswered', 'unavailable']);
-
-/** As long as the rules of liveness give a cluster. */
-const RECOVERY_US = 12_000_000;
 
 interface Facts {
   readonly effects: EffectsEntry;
@@ -29,10 +27,7 @@ export function checkExits(
 ): readonly Violation[] {
   const effects = history.find((entry) => entry.kind === 'effects');
   if (effects === undefined) return [];
-  const isLossy = (network.lossShare ?? 0) > 0;
-  const faults = history.filter((entry) => entry.kind === 'disturbance');
-  const isCalm: Facts['isCalm'] = ({ sinceUs, atUs }) =>
-    !isLossy && faults.every((fault) => fault.atUs > atUs || fault.untilUs + RECOVERY_US < sinceUs);
+  const isCalm = calmRequestsIn(history, { network });
   return clients
     .flat()
     .filter((step) => step.do === 'exits')

@@ -5,6 +5,7 @@ import type { SimHistory } from '../history/history.ts';
 import type { Scenario, InvokeStep } from '../schedule/scenario.ts';
 import { additionsIn, COUNTER } from '../workload/drawn-plan.ts';
 import { checkAccepted } from './check-accepted.ts';
+import { checkBanks } from './check-banks.ts';
 import { checkBatches, checkCopies } from './check-changes.ts';
 import { checkExits } from './check-exits.ts';
 import { checkExpiries } from './check-expiries.ts';
@@ -79,6 +80,7 @@ const violationsOfKept = (
   ...checkLimits(history, scenario, meet),
   ...checkBudgets(history, scenario, meet),
   ...checkExits(history, scenario, meet),
+  ...checkBanks(history, scenario, meet),
   ...checkBills(history, scenario, meet),
   ...checkShapes(history, scenario, meet),
   ...checkShipments(history, scenario, meet),

@@ -25,6 +25,7 @@ export interface RequestedEntry {
     | 'lift limits'
     | 'tighten limits'
     | 'exits'
+    | 'bank'
     | 'bill'
     | 'shape'
     | 'ship'

@@ -33,6 +33,7 @@ import {
 } from './service-line.ts';
 import { change, copyOf, planBatch, scheduleOf, submit } from './service-requests.ts';
 import { resumeLongWaits, runWithWaits } from './waiting-client.ts';
+import { sendBankRuns } from './bank-client.ts';
 import { sendBills } from './bill-client.ts';
 import { ChatClient } from './chat-client.ts';
 import { runWithCheckpoints } from './checkpoints-client.ts';
@@ -100,6 +101,7 @@ export class ServiceClients {
       return new RedeliveryClient(this.#line, this.#options, step).play();
     if (step.do === 'limited')
       return new LimitedClient(this.#line, this.#options, client, step).play();
+    if (step.do === 'bank') return sendBankRuns(this.#line, this.#options, client, step);
     if (step.do === 'bill') return sendBills(this.#line, this.#options, client, step);
     if (step.do === 'shape') return billShape(this.#line, this.#options, client, step);
     if (step.do === 'ship') return sendShipments(this.#line, client, step);

@@ -18,11 +18,12 @@ export const definitionOf = ({
   limits,
   onMismatch,
   idempotencyKeys,
+  source = '',
 }: ScenarioFunction): FunctionDefinition => ({
   name,
   version: 0,
   language: 'javascript',
-  source: '',
+  source,
   javascript: '',
   parameters: parameters.map((parameter) => ({
     name: parameter,

@@ -53,6 +53,8 @@ export interface ScenarioFunction {
   readonly limits?: readonly RunLimit[] | undefined;
   readonly onMismatch?: 'stop' | 'send' | undefined;
   readonly idempotencyKeys?: 'own' | 'drawn' | undefined;
+  /** The text in which the platform looks for writes; by default empty. It never runs. */
+  readonly source?: string | undefined;
   readonly script: Script;
 }
 

@@ -10,6 +10,7 @@ import type { LimitedStep } from './limited-step.ts';
 import type { OrderStep } from './order-step.ts';
 import type { RedeliveryStep } from './redelivery-step.ts';
 import type { WaitingStep } from './waiting-step.ts';
+import type { BankStep } from './bank-step.ts';
 import type { BillStep } from './bill-step.ts';
 import type { ChatStep } from './chat-step.ts';
 import type { CheckpointsStep } from './checkpoints-step.ts';
@@ -72,6 +73,7 @@ export type ServiceStep =
   | RedeliveryStep
   | LimitedStep
   | ExitStep
+  | BankStep
   | BillStep
   | ShapeStep
   | ShipStep

@@ -2,7 +2,7 @@
  * Gives a scenario the clients of the controller's services, and faults that are aimed at the
  * moments between two of their durable steps.
  */
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, levelTraits } from '@stormglass/core';
 import type { Random } from '@stormglass/runtime';
 import type { ClientStep, Scenario } from '../schedule/scenario.ts';
 import type { AcceptStep, Copied } from '../schedule/service-steps.ts';
@@ -13,6 +13,7 @@ import { redeliveryDagOf } from '../schedule/redelivery-step.ts';
 import { planOf } from '../schedule/waiting-step.ts';
 import { drawChance, drawInteger, drawOne } from '../world/draws.ts';
 import { seededRandom } from '../world/seeded-random.ts';
+import { bankFunctions, drawBank } from './bank-runs.ts';
 import { drawBudgets } from './draw-budgets.ts';
 import { drawAimedFaults, drawHandOver } from './draw-machine-faults.ts';
 import { drawEachChange, drawSignals, drawStarts, drawWatches, manyStarts } from './draw-notes.ts';
@@ -56,6 +57,7 @@ const waitUntil = (durationMs: number): ClientStep => ({
 /** The level is part of the seed, so that the levels of a sweep aim at different moments. */
 export function withServices(seed: string, level: ConsistencyLevel, scenario: Scenario): Scenario {
   const { machines } = scenario;
+  const { validatesAll } = levelTraits[level];
   const random = seededRandom(`${seed}/${level}/services`);
   const burstsAtMs = drawBursts(random.fork('moments'), scenario);
   const part = (name: string, share: number, draw: (own: Random) => readonly Client[]) =>
@@ -122,6 +124,17 @@ export function withServices(seed: string, level: ConsistencyLevel, scenario: Sc
       const before = waitUntil(Math.max(0, atMs - drawOne(own, [100, 300, 900])));
       return [[before, drawDeploy(own, 'deployed', level), waitUntil(atMs + 1_000)]];
     }),
+    ...part('banks', validatesAll ? 0.6 : 0, (own) =>
+      burstsAtMs
+        .slice(0, 2)
+        .map((atMs, burst) => [
+          waitUntil(Math.max(0, atMs - drawOne(own, [0, 30, 150]))),
+          drawBank(own, `bank${burst}`),
+        ]),
+    ),
+    ...part('calm bank', validatesAll && !machines ? 0.2 : 0, (own) => [
+      [waitUntil((burstsAtMs.at(-1) ?? 0) + CALM_AFTER_MS), drawBank(own, 'calm-bank')],
+    ]),
     ...part('redeliveries', 0.25, (own) =>
       burstsAtMs.map((atMs, burst) => [
         waitUntil(Math.max(0, atMs - drawOne(own, [0, 50, 400]))),
@@ -187,6 +200,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
   const shipments = steps.filter((step) => step.do === 'ship');
   const deploys = steps.filter((step) => step.do === 'deploy');
   const chats = steps.filter((step) => step.do === 'chat');
+  const banking = steps.some((step) => step.do === 'bank') ? bankFunctions : [];
   const hasNotes = steps.some((step) => step.do === 'start' || step.do === 'watch');
   const hasSignals = steps.some((step) => step.do === 'signal');
   const suspends = steps.some((step) => step.do === 'watch' && step.manner === 'suspends');
@@ -205,6 +219,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...(shipments.length > 0 ? shipFunctions : []),
       ...(deploys.length > 0 ? deployFunctions : []),
       ...(chats.length > 0 ? chatFunctions : []),
+      ...banking,
     ],
     dags: [
       ...scenario.dags,
@@ -219,6 +234,7 @@ export function withNeedsOf(scenario: Scenario): Scenario {
       ...chats.flatMap((step) => [chatRoundOf(step, false), chatDagOf(step)]),
       ...(bills.some(({ isGiven }) => isGiven === true) ? [BILLED_ITEM] : []),
       ...bills.flatMap((step) => [billDagOf(step, false), billDagOf(step, true)]),
+      ...banking.map(({ name }) => ({ name, nodes: [{ id: name, function: name }], edges: [] })),
       ...(suspends ? [copyThenWait] : []),
     ],
   };

@@ -45,6 +45,7 @@ import { deployFunctions } from './deploys.ts';
 import { shapeFunctions } from './shape-functions.ts';
 import { shipFunctions } from './shipments.ts';
 import { blindPut } from './clock-workload.ts';
+import { bankFunctions } from './bank-runs.ts';
 
 /** The storage nodes of most drawn scenarios. */
 const DRAWN_STORAGES: readonly StorageId[] = ['s1', 's2'];
@@ -87,6 +88,7 @@ export const workloadFunctions: readonly ScenarioFunction[] = [
   ...failingOrderFunctions,
   ...limitedFunctions,
   ...exitFunctions,
+  ...bankFunctions,
   ...billFunctions,
   ...shapeFunctions,
   ...shipFunctions,

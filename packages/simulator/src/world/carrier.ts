@@ -28,7 +28,11 @@ function* request(id: number, method: string, reference: string): ScriptRun<numb
   throw new Error(`The carrier has not answered the ${method}.`);
 }
 
+export function* book(reference: string): ScriptRun<void> {
+  yield* request(1, 'POST', reference);
+}
+
 /** Asks first, as docs/guides/effects.md advises. */
 export function* bookUnlessBooked(reference: string): ScriptRun<void> {
-  if ((yield* request(0, 'GET', reference)) === 0) yield* request(1, 'POST', reference);
+  if ((yield* request(0, 'GET', reference)) === 0) yield* book(reference);
 }

@@ -82,6 +82,12 @@ export function* get(key: Key): ScriptRun {
   return value;
 }
 
+/** As `cloud.get` with `{ shared: true }`. */
+export function* getShared(key: Key): ScriptRun {
+  const [value] = yield* valuesOf({ type: 'get', keys: [key], isShared: true });
+  return value;
+}
+
 /** The address of the call. */
 export function* callId(): ScriptRun<string> {
   const [id] = yield* valuesOf({ type: 'id' });

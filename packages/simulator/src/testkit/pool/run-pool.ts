@@ -2,13 +2,14 @@
  * Plays a workload with the real scheduler and pool policy, and checks what holds under every load.
  */
 import type { InvocationId, WorkerId } from '@stormglass/core';
-import { HashRing, INVOCATION_TIMEOUT_MS_DEFAULT } from '@stormglass/runtime';
+import { type Cancel, HashRing, INVOCATION_TIMEOUT_MS_DEFAULT } from '@stormglass/runtime';
 import { runSchedule } from '../../run/run-schedule.ts';
 import type { SimulationHandle } from '../../run/run-simulation.ts';
 import { FAULT_FREE_SCENARIO } from '../../schedule/scenario.ts';
 import { drawOne } from '../../world/draws.ts';
 import { seededRandom } from '../../world/seeded-random.ts';
 import { EffectWatch } from './effect-watch.ts';
+import { IdleWatch } from './idle-watch.ts';
 import { type Intervention, isShort, type PoolWorkload } from './pool-workload.ts';
 import { type PoolChange, SimSupervisor } from './sim-supervisor.ts';
 
@@ -37,6 +38,7 @@ const REST_MS = INVOCATION_TIMEOUT_MS_DEFAULT + 1_000;
  * id.
  */
 const OF_PROGRESS = new Set(['timeout', 'hang', 'needless-failure']);
+const LOOK_MS = 250;
 const ring = new HashRing(FAULT_FREE_SCENARIO.storages);
 
 export async function runPool(seed: string, workload: PoolWorkload): Promise<PoolRun> {
@@ -48,6 +50,8 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
   const wanted = new Set<WorkerId>(settings.workers.map(({ id }) => id));
   const broken: string[] = [];
   const effects = new EffectWatch();
+  const idle = new IdleWatch(settings.workersMax);
+  let nowMs = 0;
 
   function intervene(intervention: Intervention, { cluster }: SimulationHandle): void {
     const up = supervisor.workers().filter(({ status }) => status === 'up');
@@ -74,10 +78,15 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
       ring,
       isStrict: false,
       keepsEvents: false,
-      steering: supervisor.steering,
+      steering: {
+        ...supervisor.steering,
+        hostOf: (lifetime, scripted) =>
+          idle.hostOf(lifetime, supervisor.steering.hostOf(lifetime, scripted)),
+      },
       onDelivery: (_to, message) => {
         supervisor.onDelivery(message);
         effects.onDelivery(message);
+        idle.onDelivery(message, nowMs);
         if (message.type !== 'invoked') return;
         const { invocation, durationUs, attempts, failure } = message;
         answers.set(invocation, {
@@ -87,8 +96,15 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
         });
       },
       steer: async (handle) => {
-        const { wait } = handle;
+        const { wait, queue } = handle;
         supervisor.attach(handle);
+        let stopLooking: Cancel | undefined;
+        const look = (): void => {
+          nowMs = queue.nowUs / 1_000;
+          idle.look(supervisor.workers(), nowMs);
+          stopLooking = queue.after(LOOK_MS * 1_000, look);
+        };
+        look();
         await Promise.all(
           interventions.map((intervention) =>
             wait(intervention.atMs).then(() => intervene(intervention, handle)),
@@ -99,6 +115,7 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
           answered = answers.size;
           await wait(REST_MS);
         } while (answers.size > answered);
+        stopLooking?.();
         checkRest();
       },
     },
@@ -108,6 +125,8 @@ export async function runPool(seed: string, workload: PoolWorkload): Promise<Poo
     if (!OF_PROGRESS.has(kind) || isShort(sentence)) broken.push(sentence);
   }
   broken.push(...effects.broken);
+  for (const invocation of idle.waiting)
+    broken.push(`${invocation} waited beside an idle worker while the pool had room`);
   for (const [invocation, { failure }] of answers) {
     if (isShort(invocation) && failure !== undefined) broken.push(`${invocation} got ${failure}`);
   }

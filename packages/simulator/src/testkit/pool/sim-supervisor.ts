@@ -37,7 +37,7 @@ export interface PoolChange {
 
 export class SimSupervisor {
   readonly changes: PoolChange[] = [];
-  readonly steering: Steering;
+  readonly steering: Required<Pick<Steering, 'hostOf' | 'supervision'>>;
   readonly #settings: PoolSettings;
   readonly #random: Random;
   readonly #workers = new Map<WorkerId, SupervisedWorker>();
