@@ -109,7 +109,8 @@ describe('drawn scenarios with functions that only read arguments', () => {
         }
       }
       expect(broken).toEqual([]);
-      expect(leftOut).toBeGreaterThan(SCHEDULES);
+      // A validated session travels whole, since the gate needs its reads.
+      expect(leftOut > SCHEDULES).toBe(level !== 'serializable');
     },
   );
 });
