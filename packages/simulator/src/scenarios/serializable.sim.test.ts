@@ -4,12 +4,14 @@ import { describe, expect, test } from 'vitest';
 import type { ClientStep, ScenarioDag } from '../schedule/scenario.ts';
 import {
   ACCOUNTS,
+  BEGIN_MS,
   calling,
   type Play,
   playTransactions as play,
   times,
 } from '../testkit/transactions.ts';
 import {
+  callId,
   flush,
   get,
   getAll,
@@ -18,6 +20,7 @@ import {
   put,
   putIfAbsent,
   remove,
+  send,
   update,
   work,
 } from '../world/script.ts';
@@ -410,4 +413,20 @@ describe('within one run', () => {
       expect(siblingsOf(played.capsuleOf('k')!).map(({ value }) => value)).toEqual(['1']);
     },
   );
+});
+
+test('[VAL12] a compaction meets a run that has sent a message and waits for its first lock', async () => {
+  const played = await play({
+    scripts: {
+      *announce() {
+        yield* send(yield* callId(), 'counting');
+        const count = Number((yield* get('k')) ?? 0);
+        yield* work(200);
+        yield* put('k', count + 1);
+      },
+    },
+    clients: ['first', 'second'].map((name) => [calling('announce', name, SERIAL)]),
+    faults: [{ id: 'compaction', kind: 'compaction', atMs: BEGIN_MS + 50 }],
+  });
+  expect([played.faults['compaction'], played.failures, played.valueOf('k')]).toEqual([1, [], 2]);
 });

@@ -71,6 +71,8 @@ export class AttemptGate {
   /** The keys to lock and the versions to validate in the next request to storage. */
   #toLock = new Set<Key>();
   #toValidate = new Map<Key, VectorClock>();
+  /** The keys of the latest request for locks. A call that waits for a lock has not read its key yet. */
+  #asked: ReadonlySet<Key> = new Set();
   /** The versions that storage returned when it granted locks that the run had waited for. */
   readonly #granted = new Map<Key, VectorClock>();
   /**
@@ -195,7 +197,7 @@ export class AttemptGate {
 
   #lose(conflict?: Conflict): void {
     const before = this.#before;
-    const all = [...this.#seen.keys()];
+    const all = [...new Set(this.#seen.keys()).union(this.#asked)];
     const locksAll = before === 'a request' || levelTraits[this.#invocation.level].validatesAll;
     const keys = all.filter((key) => locksAll || this.#writtenKeys.has(key));
     this.#options.onLost(this.#invocation, {
@@ -240,6 +242,7 @@ export class AttemptGate {
       return;
     }
     this.#toValidate = new Map();
+    this.#asked = keys;
     this.#isAsking = true;
     const onValidated = (conflict?: Conflict): void => {
       if (this.#isClosed) return;
