@@ -12,11 +12,13 @@ export default (cloud, key, value) => fetch('http://127.0.0.1:1').catch(() => sw
 /** The mark of the runtime's qualified names, which users must never see. */
 const QUALIFIER = '\uFDD0';
 
-const withQuery = (path: string) =>
+const withPlaceholders = (path: string) =>
   path
     .replace(/\/key(?:\/history|-replicas)?$/u, '$&?name={key}')
     .replace(/\/reach$/u, '$&?key={key}')
-    .replace(/\/comparison$/u, '$&?with={id}');
+    .replace(/\/comparison$/u, '$&?with={id}')
+    // A DAG's first publish has the id of its first version.
+    .replace('/publishes/{id}', '/publishes/{version}');
 
 /** Calls each published operation of a space that addresses something that exists, with these names. */
 async function walk(url: string, space: string, name: string, id: string, methods: RegExp) {
@@ -27,7 +29,7 @@ async function walk(url: string, space: string, name: string, id: string, method
   const operations = (await publishedOperations(url)).flatMap(({ method, path }) =>
     path.includes('/workers/{id}')
       ? workers.map((worker) => ({ method, path: path.replace('{id}', worker.id) }))
-      : [{ method, path: withQuery(path) }],
+      : [{ method, path: withPlaceholders(path) }],
   );
   for (const { method, path } of operations) {
     if (!path.includes('{space}/') || !methods.test(method)) continue;
