@@ -142,7 +142,6 @@ const BODIES: readonly (readonly [type: string, bytes: Buffer, result: unknown])
   [`${JSON_TYPE}; charset=ISO-8859-15`, latin('"K\u00F6ln \u00A4"'), 'Köln €'],
   ['text/plain; charset=utf-16', Buffer.from([0xfe, 0xff, 0, 0xe9]), 'é'],
   ['image/png', latin('\u0089PNG\0'), { $bytes: 'iVBORwA=' }],
-  ['text/plain', latin('K\u00F6ln'), { $bytes: 'S/Zsbg==' }],
 ];
 
 async function resultOf(type: string, bytes: Buffer) {
@@ -153,6 +152,8 @@ async function resultOf(type: string, bytes: Buffer) {
 
 test.each([
   ...BODIES,
+  // An endpoint refuses this one, since its sender can state the charset.
+  ['text/plain', latin('K\u00F6ln'), { $bytes: 'S/Zsbg==' }],
   [JSON_TYPE, latin('OK'), 'OK'],
   [JSON_TYPE, latin(''), ''],
   ['application/x-amz-json-1.1', latin('{"a":1}'), { a: 1 }],
