@@ -52,7 +52,7 @@ export const bankKeyOf = (name: string, part: 'debits' | 'credits' | 'closed'): 
 /** The name of the transfer that a run makes after its early response. */
 export const lateNameOf = (name: string): string => `${name} later`;
 
-/** What one transaction shows to its caller, as a result, a chunk or an early response. */
+/** The state that one transaction shows to its caller, as a result, a chunk or an early response. */
 export interface Statement {
   /** The transfers in each account that it has read, with its own. */
   readonly accounts: readonly (readonly string[])[];

@@ -28,8 +28,10 @@ const EARLIER_KEYS_MAX = 10_000;
 /** Without a pause, this many repeated reads count as polling. */
 const REREADS_MAX = 3;
 
-const WRITE =
-  /\.\s*(?:put|putIfAbsent|put_if_absent)\s*\(|cloud\s*\??\.\s*(?:delete|merge|update|invoke|start|resume|cancel)\b/u;
+/** Other objects than `cloud` can put too, such as a platform's binding to the store. */
+const PUT = /\.\s*(?:put|putIfAbsent|put_if_absent)\s*\(/u;
+const OTHER_WRITE = /cloud\s*\??\.\s*(?:delete|merge|update|invoke|start|resume|cancel)\b/u;
+const hasWrite = (text: string): boolean => PUT.test(text) || OTHER_WRITE.test(text);
 const writers = new WeakMap<FunctionDefinition, boolean>();
 
 /**
@@ -38,8 +40,7 @@ const writers = new WeakMap<FunctionDefinition, boolean>();
  */
 export function mentionsWrite(definition: FunctionDefinition): boolean {
   const { source, files = {} } = definition;
-  const isWriter =
-    writers.get(definition) ?? [source, ...Object.values(files)].some((text) => WRITE.test(text));
+  const isWriter = writers.get(definition) ?? [source, ...Object.values(files)].some(hasWrite);
   writers.set(definition, isWriter);
   return isWriter;
 }
