@@ -1,7 +1,7 @@
 /**
  * A run sends each of its requests once for each retry, and every attempt gets those responses in turn
- * (docs/internals/runs.md#requests-of-functions). A drawn call requests no URL twice, and none of another
- * node. Payments have rules of their own.
+ * (docs/internals/runs.md#requests-of-functions). A retry may reuse the response of a POST instead. A drawn
+ * call requests no URL twice, and none of another node. Payments have rules of their own.
  */
 import { parseCallAddress } from '@stormglass/core';
 import type { SimHistory } from '../history/history.ts';
@@ -34,7 +34,8 @@ export function checkFetches(history: SimHistory): readonly Violation[] {
       const turn = bodies.indexOf(body);
       const last = turns.get(`${invocation}.${attempt} ${url}`) ?? -1;
       turns.set(`${invocation}.${attempt} ${url}`, turn);
-      if (last < turn && turn <= retryOf(call)) continue;
+      const isReused = entry.isPost === true && turn >= 0 && turn === last;
+      if ((last < turn || isReused) && turn <= retryOf(call)) continue;
       const sentence = `${call} got "${body}" for ${url}, whose response was ${bodies[last + 1] ?? 'never made'}`;
       violations.push({ kind: 'wrong-response', sentence });
     }

@@ -13,7 +13,7 @@ import type { Violation } from './violation.ts';
 const FED = ['plan', 'left', 'right'];
 
 /** The calls of one attempt, by their name in it. */
-type Calls = Map<string, { readonly called: CalledEntry; ended?: EndedEntry }>;
+type Calls = Map<string, { readonly called: CalledEntry; ended?: EndedEntry; hasPosted?: boolean }>;
 
 const REPLAYS_MAX = 2_000;
 
@@ -50,7 +50,7 @@ export function checkFlows(history: SimHistory, scenario: Scenario): CheckedFlow
   for (const entry of history) {
     if (entry.kind === 'answer') answers.set(`${entry.invocation}.${entry.attempts}`, entry);
     if (entry.kind === 'left-out') leftOut.add(`${entry.invocation}.${entry.attempt}`);
-    if (entry.kind !== 'called' && entry.kind !== 'ended') continue;
+    if (entry.kind !== 'called' && entry.kind !== 'ended' && entry.kind !== 'fetched') continue;
     const place = parseCallAddress(entry.call);
     const step = place && steps.get(stepOfTry(place.invocation));
     if (place === undefined || step === undefined) continue;
@@ -58,7 +58,9 @@ export function checkFlows(history: SimHistory, scenario: Scenario): CheckedFlow
     const calls: Calls = attempts.get(id)?.calls ?? new Map();
     attempts.set(id, { step, calls });
     const known = calls.get(name);
-    if (entry.kind === 'ended') {
+    if (entry.kind === 'fetched') {
+      if (known !== undefined) known.hasPosted = entry.isPost === true;
+    } else if (entry.kind === 'ended') {
       if (known !== undefined) known.ended = entry;
     } else if (known === undefined) calls.set(name, { called: entry });
     else sentences.push(`${id} called ${name} twice`);
@@ -109,9 +111,9 @@ function likeliestReplay(replayWith: (choices: readonly number[]) => Replay): Re
 /** The interpreter does not know the sentences of the platform's own failures. */
 const textOf = (value: unknown): string | undefined =>
   JSON.stringify(value, function (this: { type?: unknown }, name: string, field: unknown) {
-    return name === 'message' && (this.type === 'not-a-list' || this.type === 'too-many-rounds')
-      ? ''
-      : field;
+    if (name !== 'message') return field;
+    if (this.type === 'not-a-list' || this.type === 'too-many-rounds') return '';
+    return typeof field === 'string' ? field.split(' The node was not tried again')[0] : field;
   });
 
 const decoded = (text: string | undefined): unknown =>
@@ -141,6 +143,8 @@ function replay(
         ]),
       ),
     requiredOf: (node) => functionOf(node.function)?.required ?? [],
+    hasCalled: (name) => calls.has(name),
+    hasPosted: (name) => calls.get(name)?.hasPosted === true,
     dagOf: (name) => dags.find((candidate) => candidate.name === name),
     isLabelled: (name) =>
       dags.some(

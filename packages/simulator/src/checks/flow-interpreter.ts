@@ -28,6 +28,9 @@ export interface FlowWorld {
   readonly requiredOf: (node: DagNode) => readonly string[];
   /** `undefined` if the call has not ended. */
   readonly call: (at: Place, values: Values) => SeenOutcome | undefined;
+  /** Whether the call was made, and whether it received the response of a POST. */
+  readonly hasCalled: (name: string) => boolean;
+  readonly hasPosted: (name: string) => boolean;
   readonly dagOf: (name: string) => ScenarioDag | undefined;
   /** Whether one of the DAG's own nodes needs a label. */
   readonly isLabelled: (dag: string) => boolean;
@@ -204,6 +207,9 @@ class Interpreter {
       const holds = policy?.when === undefined || Boolean(evaluate(policy.when, state));
       if (retry >= (policy?.maxRetries ?? 0) || !holds || UNCAUGHT.has(state.error.type))
         return played;
+      // A try that fails on the recorded response of an earlier one is the last.
+      const mayHaveReused = retry > 0 && this.#world.hasPosted(at.name);
+      if (mayHaveReused && !this.#world.hasCalled(`${name}~${retry + 1}`)) return played;
       after = played.last;
     }
   };

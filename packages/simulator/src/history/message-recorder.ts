@@ -223,7 +223,15 @@ export const observerOf = (record: (entry: HistoryEntry) => void, nowUs: () => n
     if (reply.status === 'fetched' && request.type === 'fetch') {
       const { outcome } = reply;
       const body = outcome.type === 'error' ? outcome.message : outcome.body;
-      record({ kind: 'fetched', atUs: nowUs(), call, url: request.request.url, body });
+      const { url, method } = request.request;
+      record({
+        kind: 'fetched',
+        atUs: nowUs(),
+        call,
+        url,
+        body,
+        ...(method === 'POST' && { isPost: true }),
+      });
     }
     if (reply.status !== 'values') return;
     const { values } = reply;

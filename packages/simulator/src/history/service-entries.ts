@@ -206,6 +206,8 @@ interface FetchedEntry {
   /** `cloud.id` of the call. */
   readonly call: string;
   readonly url: string;
+  /** A retry of the node gets the recorded response of such a request. */
+  readonly isPost?: true | undefined;
   /** The body of the response, or the message of the error. */
   readonly body: string;
 }

@@ -88,7 +88,8 @@ async function touch(own: Services, step: TouchStep): Promise<Result<number | un
   const written = await (by === 'import' && value !== null
     ? own.batches.write(async () => {
         const keys = [{ draft: { key, value }, before: keyValueOf(key, await gateway.get(key)) }];
-        return succeed({ keys, functions: [], dags: [], triggers: [], answer: undefined });
+        const definitions = { functions: [], dags: [], triggers: [] };
+        return succeed({ keys, ...definitions, runsKeyTriggers: true, answer: undefined });
       })
     : gateway.write(
         { key, value, ttlMs: how === 'expiry' ? TOUCH_TTL_MS : undefined },
