@@ -24,6 +24,7 @@ const at = (method: string, path = '/shop/7', more: object = {}) => ({
   requestContext: { http: { method, sourceIp: '192.0.2.1' } },
   ...more,
 });
+const AS_FETCH = { form: 'fetch' } as const;
 const DUE = { 'detail-type': 'Scheduled Event', time: '2030-01-02T03:00:00.000Z' };
 
 async function built(source: string, more: Partial<FunctionSource> = {}) {
@@ -59,14 +60,17 @@ async function built(source: string, more: Partial<FunctionSource> = {}) {
 const json = (value: unknown) => ({ statusCode: 200, body: JSON.stringify(value) });
 
 test('a route of Next.js has a function for each method', async () => {
-  const { call } = await built(`
+  const { call } = await built(
+    `
     export const dynamic = 'force-dynamic';
     export const GET = async (request, { params }) =>
       Response.json([(await params).id, params.id, request.nextUrl.searchParams.get('q'),
         request.cookies.get('seen')]);
     export async function POST(cloud, request) {
       return Response.json([await request.json(), typeof cloud.get]);
-    }`);
+    }`,
+    AS_FETCH,
+  );
   expect(await call(at('GET'))).toMatchObject(
     json(['7', '7', '1', { name: 'seen', value: 'a b' }]),
   );
@@ -84,6 +88,7 @@ test('a route of Next.js has a function for each method', async () => {
 test('the only function of a route answers at an endpoint for another method', async () => {
   const { call } = await built(
     'export const GET = async (request) => Response.json(await request.json())',
+    AS_FETCH,
   );
   const posted = at('POST', '/shop/7', { body: '1' });
   expect(await call({ ...posted, routeKey: 'POST /shop/{id}' })).toMatchObject(json(1));
@@ -91,7 +96,8 @@ test('the only function of a route answers at an endpoint for another method', a
 });
 
 test('next/server and next/headers work without the package', async () => {
-  const { call, lines } = await built(`import { after, NextResponse } from 'next/server';
+  const { call, lines } = await built(
+    `import { after, NextResponse } from 'next/server';
     import { cookies, headers } from 'next/headers';
     export async function GET() {
       after(() => console.log('afterwards'));
@@ -100,7 +106,9 @@ test('next/server and next/headers work without the package', async () => {
       response.cookies.set('a', 'b c', { httpOnly: true });
       return response;
     }
-    export const POST = (request) => NextResponse.redirect(new URL('/in', request.url));`);
+    export const POST = (request) => NextResponse.redirect(new URL('/in', request.url));`,
+    AS_FETCH,
+  );
   expect(await call(at('GET'))).toMatchObject({
     ...json(['shop.test', 'a b']),
     headers: {
@@ -129,7 +137,7 @@ test('a function of Netlify gets its context, and on a schedule the next time', 
       return Response.json([context.params, context.ip, context.cookies.get('seen'), Netlify.env.get('WORD')]);
     };
     export const config = { path: ['/none', '/city/:city'] };`,
-    { language: 'typescript' },
+    { language: 'typescript', ...AS_FETCH },
   );
   expect(await call(at('GET', '/shop/7/city/oslo'))).toMatchObject({
     ...json([{ city: 'oslo', id: '7' }, '192.0.2.1', 'a%20b', 'tea']),
@@ -144,10 +152,15 @@ test.each([
   'const word = WORD; addEventListener("fetch", (event) => event.respondWith(Response.json(word)))',
   'if (import.meta.main) Deno.serve({ port: 1 }, () => Response.json(Deno.env.get("WORD"))); export {}',
   'Bun.serve({ fetch() { throw new Error(Bun.env.WORD) }, error: (e) => Response.json(e.message) })',
-  'export const onRequestPost = () => 1, onRequest = ({ env }) => Response.json(env.WORD)',
-  'export default (request, env) => Response.json(request.headers.has("host") && env.WORD)',
 ])('it answers with its variable: %s', async (source) => {
   expect(await (await built(source)).call(at('GET'))).toMatchObject(json('tea'));
+});
+
+test.each([
+  'export const onRequestPost = () => 1, onRequest = ({ env }) => Response.json(env.WORD)',
+  'export default (request, env) => Response.json(request.headers.has("host") && env.WORD)',
+])('with its form stated, it answers with its variable: %s', async (source) => {
+  expect(await (await built(source, AS_FETCH)).call(at('GET'))).toMatchObject(json('tea'));
 });
 
 test("a Worker has its cron, the caller's address, request.cf and timingSafeEqual", async () => {
@@ -176,12 +189,14 @@ test('a waitUntil that outlasts the call leaves its response, and one that rejec
 });
 
 test('what a streaming handler of Lambda writes is its response', async () => {
-  const { call } =
-    await built(`export const stream = awslambda.streamifyResponse(async (event, out, context) => {
+  const { call } = await built(
+    `export const stream = awslambda.streamifyResponse(async (event, out, context) => {
     out = awslambda.HttpResponseStream.from(out, { statusCode: 201, headers: { 'Content-Type': 'a/b' } });
     out.write('["' + context.functionName);
     setTimeout(() => out.end('"]'), 1);
-  })`);
+  })`,
+    { form: 'lambda' },
+  );
   expect(await call(at('GET'))).toEqual({
     statusCode: 201,
     headers: { 'Content-Type': 'a/b' },

@@ -22,11 +22,16 @@ const OK = {
 /** Without an outcome, a request is never answered. */
 async function run(body: string, outcome?: FetchOutcome) {
   const asked: CloudRequest[] = [];
+  const unanswered: ((reply) => void)[] = [];
   const result = await stage.result(defineFunction(`export default async () => { ${body} }`), {
     answer: (request, reply) => {
       if (request.type === 'sleep') setTimeout(reply, request.delayMs, { status: 'done' });
       else if (request.type === 'chunk') reply({ status: 'values', values: ['false'] });
       else asked.push(request);
+      // The executor answers an abort, and the request that it ends.
+      if (request.type === 'abort')
+        for (const end of [...unanswered, reply]) end({ status: 'done' });
+      if (request.type === 'fetch' && outcome === undefined) unanswered.push(reply);
       if (request.type === 'fetch' && outcome !== undefined)
         setImmediate(reply, { status: 'fetched', outcome });
     },
