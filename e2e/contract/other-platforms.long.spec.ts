@@ -203,9 +203,19 @@ test('the functions of other platforms run unchanged', async ({ ownServer }) => 
     const exported = test.info().outputPath('exported');
     await run('export', exported);
     const { functions } = JSON.parse(readFileSync(`${exported}/stormglass.json`, 'utf8'));
-    expect([functions.aws, functions.vague]).toEqual([
+    expect([functions.aws, functions.f4]).toEqual([
       { export: 'show', form: 'lambda' },
-      { form: 'ports' },
+      { form: 'google' },
     ]);
+  });
+
+  await test.step('an Azure authLevel at a public endpoint is refused', async () => {
+    writeFiles(folder, {
+      'functions/guarded.js':
+        "require('@azure/functions').app.http('a', { authLevel: 'admin', handler() {} })",
+      'triggers/guarded.json': endpoint('guarded'),
+    });
+    expect((await run('deploy', folder)).stderr).toContain('authLevel');
+    expect(await api.http.get('/api/v1/triggers/guarded')).toMatchObject({ status: 404 });
   });
 });
