@@ -62,7 +62,8 @@ function placeOf({ hostname, port, pathname }) {
 }
 
 /**
- * An answer that comes early is a refusal, and the rest of the file is then not sent.
+ * After a refusal, the rest of the file is not sent and the connection is closed. The other side may have
+ * stopped reading, so the next request on that connection would wait behind the file's unread bytes.
  *
  * @param {AsyncIterable<Buffer>} pieces
  * @param {import('node:http').ClientRequest} sent
@@ -72,9 +73,10 @@ function sendFile(pieces, sent) {
   file.on('error', (error) => sent.destroy(error)).pipe(sent);
   sent.on('close', () => file.destroy());
   sent.on('response', (response) => {
-    if (sent.writableEnded) return;
+    if (sent.writableEnded && response.statusCode === 200) return;
     file.unpipe(sent);
-    response.on('end', () => sent.destroy());
+    const { socket } = response;
+    response.on('end', () => socket.destroy());
   });
 }
 

@@ -65,6 +65,7 @@ async function transferAll(verb, blobs, transfer) {
 async function sendInParts(server, { sha256, bytes, path, file }, progress, partBytes) {
   const upload = randomUUID();
   let offset = 0;
+  let hasFailed = false;
   async function* part() {
     const [untilMs, end] = [performance.now() + PART_MS_MAX, Math.min(bytes, offset + partBytes)];
     if (offset === end) return;
@@ -73,9 +74,10 @@ async function sendInParts(server, { sha256, bytes, path, file }, progress, part
       end: end - 1,
       highWaterMark: PIECE_BYTES,
     })) {
+      if (hasFailed) return;
       offset += piece.length;
-      yield piece;
       progress.add(piece.length);
+      yield piece;
       if (performance.now() > untilMs) return;
     }
     if (offset < end) throw unreadable('The file changed while it was being sent.', { file });
@@ -89,6 +91,7 @@ async function sendInParts(server, { sha256, bytes, path, file }, progress, part
       );
     while (offset < bytes);
   } catch (error) {
+    hasFailed = true;
     progress.add(-offset);
     throw error;
   }
