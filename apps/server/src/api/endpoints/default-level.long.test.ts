@@ -13,9 +13,11 @@ async function start() {
   const server = await makeTestApp();
   onTestFinished(() => server.app.close());
   const received: string[] = [];
+  const paths = new Set<string>();
   const held: (() => void)[] = [];
   const answer = async (request, response) => {
     received.push(await text(request));
+    paths.add(request.url);
     if (request.url.startsWith('/held')) held.push(() => response.end());
     else response.end();
   };
@@ -37,7 +39,7 @@ async function start() {
     'async (values, cloud) => { for (const key in values) await cloud.put(key, values[key]); }',
   );
   return {
-    ...{ define, run, received, put },
+    ...{ define, run, received, paths, put },
     serve: (name: string, code: string, http = {}) => serve(name, withHost(code), http),
     set: (values: object) => run('set', { values }),
     valueOf: async (key: string) => (await server.send('GET', `/api/v1/keys/${key}`)).json().value,
@@ -164,6 +166,34 @@ test.each([
     await app.set({ [name + (name === 'poll' && read.includes('count') ? ':1' : '')]: true });
     expect(await polling).toMatchObject({ result: 'seen' });
   }
+});
+
+test.each([
+  ['a key', "cloud.get('away:ben')"],
+  ['a range', "cloud.count({ prefix: 'away:' })"],
+])('a write after polling does not rest on %s that has changed meanwhile', async (_, read) => {
+  const app = await start();
+  const leaveBy = (name: string, look: string) => `async (cloud) => {
+    await cloud.commit();
+    let isAlone = await ${read};
+    while (!(await cloud.get('go'))) { await fetch('SERVICE/${name}'); await cloud.sleep(5); }
+    ${look}
+    if (!isAlone) await cloud.put('away:ann', true);
+  }`;
+  await app.define('leave', leaveBy('leave', ''));
+  await app.define(
+    'lookAgain',
+    leaveBy('look', `isAlone = await ${read}; await cloud.put('looked', 1);`),
+  );
+  const [leaving, looking] = [app.run('leave'), app.run('lookAgain')];
+  await vi.waitFor(() => expect(app.paths).toEqual(new Set(['/leave', '/look'])), {
+    timeout: 20_000,
+  });
+  await app.set({ 'away:ben': true });
+  await app.set({ go: true });
+  expect(await leaving).toMatchObject({ detail: expect.stringContaining('read a key again') });
+  expect(await looking).toMatchObject({ attempts: 1 });
+  expect([await app.valueOf('away:ann'), await app.valueOf('looked')]).toEqual([undefined, 1]);
 });
 
 test('each chunk of a stream that writes nothing sees the latest commit', async () => {

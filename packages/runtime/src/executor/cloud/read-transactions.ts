@@ -9,7 +9,6 @@ import {
   droppable,
   type FunctionDefinition,
   hasChanges,
-  isRangeName,
   type Key,
   NO_DEPENDENCIES,
   recordValidated,
@@ -23,8 +22,6 @@ import {
 import type { CloudRequest } from '../../ports/function-host.ts';
 import { type Call, type Transactions, whenAnswered } from '../attempt/local-attempt.ts';
 
-/** The number of keys of earlier transactions that a later write can still be checked against. */
-const EARLIER_KEYS_MAX = 10_000;
 /** Without a pause, this many repeated reads count as polling. */
 const REREADS_MAX = 3;
 
@@ -56,10 +53,13 @@ export class ReadTransactions implements Transactions {
   isStreaming = false;
   readonly #call: Call;
   readonly #ways: TransactionWays;
-  /** For each key that an earlier transaction has read, the version that it read last. */
+  /**
+   * For each key and range that an earlier transaction has read, the version that it read last. A later write
+   * may depend on any of them, so they become part of its transaction.
+   */
   readonly #earlier = new Map<Key, VectorClock>();
-  /** A later write depends only on the earlier read of its own key, since the others were meant to change. */
-  #checksOwnKeyOnly = false;
+  /** The versions that the commit before an early response has read or put. */
+  readonly #beforeResponse = new Map<Key, VectorClock>();
   /** The number of keys and ranges in the previous transaction that read any. */
   #sizeBefore = 0;
   #hasEnded = false;
@@ -113,35 +113,38 @@ export class ReadTransactions implements Transactions {
   beforeReread(then: () => void): void {
     this.#rereads += 1;
     if (!(this.#hasPaused || this.#rereads >= REREADS_MAX) || !this.#mayEnd()) then();
-    else {
-      this.#checksOwnKeyOnly = true;
-      this.#end(then);
-    }
+    else this.#end(then);
   }
 
   onRequest(request: CloudRequest): void {
     const call = this.#call;
-    if (request.type === 'commit' && request.isForResponse !== true) this.#earlier.clear();
+    if (request.type === 'commit' && request.isForResponse !== true) {
+      this.#earlier.clear();
+      this.#beforeResponse.clear();
+    }
     const isWrite = request.type === 'put' || request.type === 'delete' || request.type === 'merge';
     if (!isWrite) return;
     this.isStreaming = false;
-    const isReplacement = request.type !== 'merge';
-    const keys = this.#checksOwnKeyOnly
-      ? isReplacement
-        ? [request.key]
-        : []
-      : [...this.#earlier.keys()];
-    for (const key of keys) {
-      const version = this.#earlier.get(key);
-      this.#earlier.delete(key);
-      if (version !== undefined && !call.session.reads.has(key))
-        call.session = recordValidated(call.session, key, version);
+    const replaced = request.type === 'merge' ? undefined : this.#beforeResponse.get(request.key);
+    if (replaced !== undefined) {
+      this.#beforeResponse.delete(request.key);
+      if (!this.#earlier.has(request.key)) this.#earlier.set(request.key, replaced);
     }
+    if (this.#earlier.size === 0) return;
+    const current = versionsToValidate(call.session);
+    for (const [key, version] of this.#earlier)
+      if (current?.has(key) !== true) call.session = recordValidated(call.session, key, version);
+    this.#earlier.clear();
   }
 
+  /** Background work is a transaction of its own, but it must not replace a value that it has not seen. */
   onCommittedForResponse(session: Session): void {
-    this.#checksOwnKeyOnly = true;
-    this.#remember(session);
+    for (const [key, version] of versionsToValidate(session) ?? []) {
+      const own = session.writes.get(key);
+      this.#earlier.delete(key);
+      if (own === undefined || own.kind === 'register')
+        this.#beforeResponse.set(key, own === undefined ? version : versionOf(own));
+    }
   }
 
   /** Whether this call alone holds the run's session, and nothing in that session has to be committed. */
@@ -179,7 +182,7 @@ export class ReadTransactions implements Transactions {
     const call = this.#call;
     const { local, session } = call;
     const next = sessionAfterCommit(undroppable(session));
-    this.#remember(session);
+    for (const [key, version] of versionsToValidate(session) ?? []) this.#earlier.set(key, version);
     this.#hasEnded = true;
     [this.#sizeBefore, this.#hasPaused, this.#rereads] = [size, false, 0];
     call.session = session.lasting === undefined ? next : droppable(next);
@@ -188,17 +191,5 @@ export class ReadTransactions implements Transactions {
     local.requestBases = undefined;
     local.early = undefined;
     this.#ways.unpin(call);
-  }
-
-  #remember(session: Session): void {
-    for (const [key, version] of versionsToValidate(session) ?? []) {
-      if (isRangeName(key)) continue;
-      const own = session.writes.get(key);
-      this.#earlier.delete(key);
-      if (own === undefined || own.kind === 'register')
-        this.#earlier.set(key, own === undefined ? version : versionOf(own));
-    }
-    const excess = Math.max(0, this.#earlier.size - EARLIER_KEYS_MAX);
-    for (const key of this.#earlier.keys().take(excess).toArray()) this.#earlier.delete(key);
   }
 }

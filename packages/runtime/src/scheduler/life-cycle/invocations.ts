@@ -764,9 +764,12 @@ export class Invocations {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
     const keys = [...seen.keys(), ...(conflict.rangeLocks ?? [])];
     invocation.contention = afterLoss(invocation.contention, conflict.key, keys);
+    const remedy = mayRestart(invocation.externalEffects)
+      ? ''
+      : ' A run that polls or streams has to read a key again before a write that depends on it.';
     this.#onLostValidation(
       invocation,
-      causeOfConflict(conflict),
+      causeOfConflict(conflict) + remedy,
       keepsLocks(invocation.externalEffects),
     );
   }
