@@ -368,8 +368,8 @@ export class KeyWriter {
     );
     if (reply.failure === undefined) return succeed(reply.versions[0]?.[1] ?? versionOf(capsule));
     const { failure, isRepeated } = reply;
-    if (!isRepeated || isConflict(failure)) return fail(failure);
-    if (write.precondition !== undefined && failure.type === 'version-conflict')
+    if (!isRepeated) return fail(failure);
+    if (isConflict(failure) || failure.type === 'version-conflict')
       return fail(unknownOutcome(key));
     return fail(this.#options.machine === undefined ? failure : failureOfRepeatedWrite(failure));
   }
@@ -404,14 +404,14 @@ function firstMerge(
 }
 
 /**
- * The failure for a conditional write that was resent. An earlier try may have been applied, and then
- * replaced by the write that made this try's condition fail.
+ * The failure for a write that was resent, and refused for a condition or a lock. The refusal answers only one
+ * of its copies. Another may have been applied, so a new write could take effect a second time.
  */
 const unknownOutcome = (key: Key): Failure => ({
   type: 'unavailable',
   key,
   detail:
-    `The key ${JSON.stringify(key)} changed while storage was not answering, so this write may or may not have ` +
+    `The key ${JSON.stringify(key)} was in use while storage was not answering, so this write may or may not have ` +
     'taken effect. Read the key; send an Idempotency-Key to learn the outcome of such a write.',
 });
 
