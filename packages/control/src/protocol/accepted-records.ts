@@ -236,7 +236,7 @@ export const acceptedInvocation = z.object({
     })
     .optional(),
   waiting: waitingState.optional(),
-  /** Records the cancellation of a shielded run that has no `waiting`. */
+  /** Records the cancellation of a run that has no `waiting`. */
   isCancelled: z.boolean().optional(),
   slot: keptSlot.optional(),
   /** The most recent moves, oldest first. */

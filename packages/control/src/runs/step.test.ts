@@ -287,13 +287,20 @@ test('a failure is saved with its handler, and a cancelled segment passes on its
   ]);
 });
 
-test('[SHIELD1] a shielded run without a wait saves its cancellation, and ends as cancelled if it fails', () => {
+test.each([
+  [QUEUED, ENDS],
+  [{ status: 'running', segment: { ...SEGMENT, machine } }, 'running (record) cancel'],
+])('the cancellation of a run without a wait is saved, or else refused: %#', (state, expected) => {
+  const { run, ifRefused } = step(makeRun(state), CANCELLED, now);
+  expect(outline(makeRun(state), CANCELLED)).toBe(expected);
+  expect([run.saved.isCancelled, ifRefused]).toEqual([true, undefined]);
+});
+
+test('[SHIELD1] a shielded run that is cancelled ends as cancelled if it fails', () => {
   const failure = { type: 'cancelled' };
   const shielded = { ...now, isShielded: () => true };
   const running = makeRun({ status: 'running', segment: { ...SEGMENT, machine } });
-  const { run, write, ifRefused } = step(running, CANCELLED, shielded);
-  expect([run.saved.isCancelled, write]).toEqual([true, { type: 'record' }]);
-  expect(ifRefused.effects).toEqual([{ type: 'cancel', machine }]);
+  const { run } = step(running, CANCELLED, shielded);
   const failed = { ...RESULT, failure: { type: 'function-failed', detail: 'Down.' } };
   expect(step(run, answered(failed), shielded).write.answer.failure).toMatchObject(failure);
 });

@@ -524,14 +524,6 @@ function stop(run: Run, segment: Segment, now: StepContext): Step {
   return withdraw(run, segment, cancelled(detail), now);
 }
 
-/** The scheduler learns of a shield a moment before the controller. */
-function mayBeShielded(run: Run, now: StepContext): boolean {
-  const { target } = run.saved;
-  return (
-    now.isShielded(run) || (target.kind === 'dag' && target.dag.nodes.some(({ shield }) => shield))
-  );
-}
-
 /** The failure with which a run ends. Adds a cancellation that its scheduler may not have received. */
 function lastFailureOf(run: Run, segment: Segment, failure: Failure, now: StepContext): Failure {
   const isPending = segment.isCancelled && now.isShielded(run);
@@ -548,12 +540,11 @@ function cancel(
   if (state.status === 'ended' || hasSavedCancellation(saved)) return { run: before };
   const segment = { ...(segmentOf(before) ?? NEW_SEGMENT), isCancelled: true, cancelledBy: caller };
   const stopped = (run: Run): Step => stop(withSegment(run, segment), segment, now);
-  // Save the cancellation only if the run could otherwise continue, in a later segment or behind a shield.
-  if (!isDurable || !isWaitingRun(saved)) {
-    const unsaved = state.status === 'suspended' ? { run: before } : stopped(before);
-    if (!isDurable || unsaved.write !== undefined || !mayBeShielded(before, now)) return unsaved;
-    const marked = stopped({ ...before, saved: { ...saved, isCancelled: true } });
-    return { ...marked, write: { type: 'record' }, ifRefused: unsaved };
+  if (!isDurable) return state.status === 'suspended' ? { run: before } : stopped(before);
+  // An acknowledged cancellation is saved, or the next controller would start the run again.
+  if (!isWaitingRun(saved)) {
+    const { run, write, effects } = stopped({ ...before, saved: { ...saved, isCancelled: true } });
+    return { run, effects, write: write ?? { type: 'record' } };
   }
   const ends = [{ node: '', by: 'cancellation', atMs: Math.floor(now.nowMs) }] as const;
   const { run, write, effects } = stopped({
