@@ -29,11 +29,16 @@ test('[SVC7] the changes of a trigger with `on` form one chain, in whatever orde
 
 test('[SVC7] an updated value expires only if it has replaced one that expires', () => {
   const all = [touches[0], { ...touches[1], how: 'update' }] as const;
-  const ending = (...seen) => [
-    ...wrongChanges({ name: 'cart', touches: all, value: null, runs: seen.length, seen }),
+  const ending = (replaced, ...seen) => [
+    ...wrongChanges({
+      ...{ name: 'cart', touches: all, value: null, runs: seen.length, seen },
+      replacedBy: () => replaced,
+    }),
   ];
-  expect(ending(made, ['write', 1, 2, 1], ['expiry', 2, null, 2])).toEqual([]);
-  expect(ending(made, expired, again, ['expiry', 2, null, 3])).toEqual([
+  const afterExpiry = [made, expired, again, ['expiry', 2, null, 3]];
+  expect(ending(1, made, ['write', 1, 2, 1], ['expiry', 2, null, 2])).toEqual([]);
+  expect(ending(1, ...afterExpiry)).toEqual([]);
+  expect(ending(undefined, ...afterExpiry)).toEqual([
     'cart has not gone from 2 to null by a expiry',
   ]);
 });

@@ -12,9 +12,12 @@ interface Outcome {
   readonly value: number | null;
   readonly runs: number;
   readonly seen: readonly SeenChange[];
+  /** The value that the update to this one has read. Its expiry may precede the update's commit. */
+  readonly replacedBy: (version: number | null) => number | undefined;
 }
 
-export function* wrongChanges({ name, touches, value, runs, seen }: Outcome): Iterable<string> {
+export function* wrongChanges(outcome: Outcome): Iterable<string> {
+  const { name, touches, value, runs, seen, replacedBy } = outcome;
   if (runs !== seen.length) yield `${name} has had ${runs} runs for ${seen.length} changes`;
   // How often each value was reached, less how often it was left.
   const balance = new Map<number | null, number>([[null, 1]]);
@@ -26,8 +29,7 @@ export function* wrongChanges({ name, touches, value, runs, seen }: Outcome): It
   const [expiring, updated] = [written('expiry'), written('update')];
   // An update keeps the expiry of the value that it replaces.
   for (const replaced of expiring)
-    for (const [, before, after] of seen)
-      if (before === replaced && updated.has(after)) expiring.add(after);
+    for (const version of updated) if (replacedBy(version) === replaced) expiring.add(version);
   for (const [cause, before, after] of seen) {
     add(before, -1);
     add(after, 1);

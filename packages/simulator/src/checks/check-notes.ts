@@ -7,6 +7,7 @@ import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import {
   partsOfTouch,
+  replacedKeyOf,
   type RunSpan,
   type SeenChange,
   startKeysOf,
@@ -94,6 +95,10 @@ function* wrongRuns(watched: Watched, values: Values): Iterable<string> {
       value: now,
       runs: Number(runs),
       seen: seenBy(watched, values),
+      replacedBy: (version) => {
+        const text = values.get(replacedKeyOf(name, version));
+        return text === undefined ? undefined : Number(text);
+      },
     });
   } else if (trigger.manner === 'echoes') {
     const wanted = value === 'null' ? 0 : START_LIMITS.depthMax;

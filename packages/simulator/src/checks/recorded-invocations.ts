@@ -15,11 +15,17 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
   const answers = new Map<InvocationId, (Invocation['answers'][number] & { attempt: number })[]>();
   const answeredAtUs = new Map<InvocationId, number>();
   const undecided = new Set<InvocationId>();
+  /** A run may wait for predicted locks before its first attempt, so its request marks its beginning. */
+  const requestedAtUs = new Map<InvocationId | undefined, number>();
   for (const entry of history) {
     if (entry.kind === 'attempt') {
       const known = starts.get(entry.invocation);
       if (known === undefined) starts.set(entry.invocation, [entry]);
       else known.push(entry);
+    } else if (entry.kind === 'waited') {
+      // A request that is sent at the instant of an answer arrives after that answer.
+      if (!requestedAtUs.has(entry.invocation))
+        requestedAtUs.set(entry.invocation, entry.sinceUs + 1);
     } else if (entry.kind === 'answer') {
       const { invocation, attempts: attempt, results, failure } = entry;
       if (entry.isOutcomeUnknown === true) undecided.add(invocation);
@@ -95,10 +101,13 @@ export function invocationsOf(history: SimHistory, scenario: Scenario): readonly
   return Array.from(invocations.values(), (invocation) => ({
     ...invocation,
     attempts: invocation.attempts.map((attempt) => withHiddenEdges(invocation, attempt)),
-    begunAtUs: starts.get(invocation.id)?.[0]?.atUs,
+    begunAtUs: earlierOf(starts.get(invocation.id)?.[0]?.atUs, requestedAtUs.get(invocation.id)),
     answeredAtUs: answeredAtUs.get(invocation.id),
   }));
 }
+
+const earlierOf = (startedAtUs: number | undefined, requestedAtUs = Infinity): number | undefined =>
+  startedAtUs && Math.min(startedAtUs, requestedAtUs);
 
 /** First try → its retries that appear in the history. */
 function triesIn(history: SimHistory): ReadonlyMap<InvocationId, ReadonlySet<InvocationId>> {

@@ -70,7 +70,7 @@ interface SequenceEntry {
   readonly order: readonly NodeId[];
 }
 
-/** An attempt has lost its validation, so it has not committed, whether or not its client hears more. */
+/** An attempt has ended without committing anything, whether or not its client hears more. */
 interface CommitRefusedEntry {
   readonly kind: 'commit-refused';
   readonly atUs: number;

@@ -79,6 +79,13 @@ export class MessageRecorder {
         this.#record({ kind: 'queued-for-locks', atUs: this.#nowUs(), holder, request, keys });
         break;
       }
+      case 'cache.finish': {
+        // The attempts behind a refused one in a convoy restart without an event of their own.
+        const { invocation, attempt, final, committed, isUncertain } = message;
+        if (final && !isUncertain && committed.length === 0)
+          this.#record({ kind: 'commit-refused', atUs: this.#nowUs(), invocation, attempt });
+        break;
+      }
       case 'executor.start': {
         if (message.isSequential !== true) break;
         const { invocation, attempt } = message.session;

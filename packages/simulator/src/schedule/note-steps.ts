@@ -111,6 +111,10 @@ export const watchKeysOf = (
   `~/spans/${name}`,
 ];
 
+/** The key that has the value which the update to `version` has read. */
+export const replacedKeyOf = (name: string, version: unknown): Key =>
+  `~/replaced/${name}/${String(version)}`;
+
 export type RunSpan = readonly [beganUs: number, endedUs: number, by: string | null];
 
 /** The change that a run of a trigger with `on` got. It stands where the others have their {@link RunSpan}. */

@@ -89,7 +89,6 @@ function* sendToItself(name: string): ScriptRun<number> {
 
 const reader: ScenarioFunction = {
   name: BANK_FUNCTIONS.reader,
-  isOfServices: true,
   parameters: PARAMETERS,
   *script(name, step, manner, time) {
     const [bank, workMs] = [String(step), Number(time)];
@@ -125,7 +124,6 @@ const reader: ScenarioFunction = {
 
 const writer: ScenarioFunction = {
   name: BANK_FUNCTIONS.writer,
-  isOfServices: true,
   parameters: PARAMETERS,
   source: 'cloud.put(',
   *script(run, step, manner, time) {

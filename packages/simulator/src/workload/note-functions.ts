@@ -4,6 +4,7 @@
 import { isoTimeOf, isRecord } from '@stormglass/control';
 import {
   partsOfTouch,
+  replacedKeyOf,
   type RunSpan,
   startKeysOf,
   TOUCH_TTL_MS,
@@ -99,8 +100,14 @@ export const toucher: ScenarioFunction = {
       yield* put(`~/spread/${String(name)}/${index}`, index);
     if (version === null) yield* remove(key);
     else if (how === 'merge') yield* merge(key, { kind: 'counter', add: Number(version) });
-    else if (how === 'update') yield* update(key, () => version);
-    else yield* put(key, version, how === 'expiry' ? TOUCH_TTL_MS : undefined);
+    else if (how === 'update') {
+      let replaced: unknown;
+      yield* update(key, (before) => {
+        replaced = before;
+        return version;
+      });
+      if (replaced !== undefined) yield* put(replacedKeyOf(String(name), version), replaced);
+    } else yield* put(key, version, how === 'expiry' ? TOUCH_TTL_MS : undefined);
     if (how === 'flush') yield* flush();
   },
 };
