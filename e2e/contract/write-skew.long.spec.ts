@@ -1,5 +1,5 @@
 /**
- * Runs that each miss the other's write are marked, found and counted, and runs that take turns are not.
+ * Runs with write skew or read skew are marked and found, and runs that take turns are not.
  */
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { expect, test } from '../fixtures/contract-fixture.ts';
@@ -67,4 +67,51 @@ test('two bookings of one room are marked only if neither saw the other', async 
     const row = async () => (await read(api, 'traffic')).functions.find((fn) => fn.name === name);
     expect(await row()).toMatchObject({ runs: 4, writeSkews: 2 });
   }
+});
+
+test('a run that reads only a part of a commit is marked for read skew', async ({
+  api,
+  unique,
+}) => {
+  const [name, room] = [unique('quote'), unique('prices')];
+  const quote = `export default async (room, who, cloud) => {
+    const base = await cloud.get(room + ':base')
+    console.log(cloud.id)
+    await cloud.recv()
+    while (who === 'torn' && (await cloud.get(room + ':discount')) !== 40) await cloud.sleep(5)
+    return [base, await cloud.get(room + ':discount')]
+  }`;
+  await api.putFunction(name, quote, { timeoutMs: 120_000 });
+  await api.putFunction(`${name}_wake`, 'export default (id, cloud) => cloud.send(id, 1)');
+  await api.putFunction(
+    `${name}_set`,
+    `export default async (room, base, discount, cloud) => {
+      await cloud.put(room + ':base', base)
+      await cloud.put(room + ':discount', discount)
+    }`,
+  );
+  const setPrices = async (base: number, discount: number) => {
+    const id = await api.startFunction(
+      `${name}_set`,
+      { room, base, discount },
+      { consistency: 'lww' },
+    );
+    await api.settled(id);
+    return id;
+  };
+  await setPrices(5_000, 10);
+  await (
+    await startBooking(api, name, room, 'whole', 'lww')
+  )();
+  const endTorn = await startBooking(api, name, room, 'torn', 'lww');
+  const other = await setPrices(8_000, 40);
+  const torn = await endTorn();
+
+  const { invocations } = await read(api, `invocations?function=${name}&with=marks`);
+  expect(invocations.map(({ marks }) => marks['read-skew'])).toEqual([
+    [{ key: `${room}:base`, seen: `${room}:discount`, other }],
+    undefined,
+  ]);
+  expect(await findRuns(api, { 'read-skew': 'true' })).toContain(torn);
+  expect(await findRuns(api, { function: name, 'read-skew': 'true' })).toEqual([torn]);
 });

@@ -482,6 +482,7 @@ export {
   committedWritesOf,
   isRepeatedMerge,
 } from './events/committed-write.ts';
+export { isReadOf, lastReadsOf, missedKeyOf } from './events/read-skews.ts';
 export { type RestingWrite, restingWritesOf, writeSkewBetween } from './events/write-skews.ts';
 export {
   hasSeenWrite,

@@ -82,7 +82,11 @@ export async function runTwo(
   twoRunsStore.setState(invocations, true);
   const runs = await Promise.all(invocations.map((id) => markedRun(backend, id)));
   const [anomaly] = runs.flatMap((run) => {
-    const [mark] = [...(run?.marks?.['lost-update'] ?? []), ...(run?.marks?.['write-skew'] ?? [])];
+    const [mark] = [
+      ...(run?.marks?.['lost-update'] ?? []),
+      ...(run?.marks?.['write-skew'] ?? []),
+      ...(run?.marks?.['read-skew'] ?? []),
+    ];
     return run && mark ? { invocation: run.invocation, key: mark.key } : [];
   });
   const shown = runs.find((run) => run?.status === 'failed') ?? runs.find(hasRestarted);

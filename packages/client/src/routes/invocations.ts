@@ -208,9 +208,9 @@ export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: stri
       | 'wholeNumber'
   ]?: boolean | undefined;
 } & {
-  readonly [Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request']?:
-    | true
-    | undefined;
+  readonly [
+    Name in 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'read-skew' | 'repeated-request'
+  ]?: true | undefined;
 } & { readonly with?: Extra | `${Extra},${Extra}` | 'marks,summary,total' | undefined };
 
 /** One page, newest first. */

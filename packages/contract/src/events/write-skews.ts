@@ -77,7 +77,11 @@ export function restingWritesOf(events: readonly EventRecord[]): readonly Restin
   });
 }
 
-function misses(read: Read, { key, at, incoming, before = {}, siblings }: RestingWrite['merged']) {
+/** Whether the read lacks the write that this merge has stored. */
+export function misses(
+  read: Read,
+  { key, at, incoming, before = {}, siblings }: RestingWrite['merged'],
+) {
   if (read.kind === 'keys.queried') return at > read.at;
   if (read.kind === 'keys.listed')
     return at > read.at && read.keys.includes(key) === (siblings === 0);

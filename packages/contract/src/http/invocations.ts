@@ -149,7 +149,7 @@ export const namedResumeBody = resumeBody.extend({
 
 /** The marks of a run, derived from its events. Each list has the first five keys. */
 const runMarks = z.object({
-  /** Keys of which it got a stale version. */
+  /** Keys of which it got a stale version. None at `serializable`, where that only causes a restart. */
   stale: z.array(z.string()),
   /** Registers that had siblings when it read them, or after its commit. */
   siblings: z.array(z.string()),
@@ -157,6 +157,10 @@ const runMarks = z.object({
   'lost-update': z.array(z.object({ key: z.string(), other: z.string().optional() })).optional(),
   /** Keys of which it missed a write of `other`, which missed one of its own. Absent without any. */
   'write-skew': z.array(z.object({ key: z.string(), other: z.string() })).optional(),
+  /** Keys of which it missed the write of `other`, although it read that commit's `seen`. Absent without any. */
+  'read-skew': z
+    .array(z.object({ key: z.string(), seen: z.string(), other: z.string() }))
+    .optional(),
   /**
    * Hosts to which an abandoned attempt sent an unsafe request that the last did not repeat. Absent without
    * any.

@@ -477,9 +477,14 @@ export class RunDirectory {
 
   /** The marks of each run, in the same order; `undefined` where nothing is recorded. */
   async marksOf(runs: readonly RunRecord[]): Promise<readonly RunMarks[] | undefined> {
-    return this.#deps.history
-      .reader()
-      ?.marks(runs.map(({ id, firstBlock, startedAtMs }) => ({ id, firstBlock, startedAtMs })));
+    return this.#deps.history.reader()?.marks(
+      runs.map(({ id, firstBlock, startedAtMs, consistency }) => ({
+        id,
+        firstBlock,
+        startedAtMs,
+        consistency,
+      })),
+    );
   }
 
   /** Like {@link marksOf}, for the runs' summaries. */

@@ -23,7 +23,13 @@ export interface TargetFilter {
   readonly ids: readonly string[];
 }
 
-export type FilterMark = 'stale' | 'siblings' | 'lost-update' | 'write-skew' | 'repeated-request';
+export type FilterMark =
+  | 'stale'
+  | 'siblings'
+  | 'lost-update'
+  | 'write-skew'
+  | 'read-skew'
+  | 'repeated-request';
 
 /** The inherited `Boundaries` apply to `argument`. */
 export interface RunFilter extends Boundaries {
@@ -75,6 +81,7 @@ export interface RunFilter extends Boundaries {
   readonly siblings?: true | undefined;
   readonly 'lost-update'?: true | undefined;
   readonly 'write-skew'?: true | undefined;
+  readonly 'read-skew'?: true | undefined;
   readonly 'repeated-request'?: true | undefined;
 }
 
@@ -120,9 +127,9 @@ export const needsEvents = (filter: RunFilter): boolean =>
 
 /** The marks that the filter asks for, cheapest to find first. */
 export const marksOf = (filter: RunFilter): readonly FilterMark[] =>
-  (['repeated-request', 'siblings', 'lost-update', 'write-skew', 'stale'] as const).filter(
-    (mark) => filter[mark] === true,
-  );
+  (
+    ['repeated-request', 'siblings', 'lost-update', 'write-skew', 'read-skew', 'stale'] as const
+  ).filter((mark) => filter[mark] === true);
 
 /**
  * Whether an unfinished run can match the filter. Such a run has no worker, duration, result or retry yet.

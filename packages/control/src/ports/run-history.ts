@@ -74,7 +74,7 @@ export interface RunQueries {
   readonly latest: (dags: readonly string[]) => Promise<LatestRuns>;
   readonly programs: () => Promise<readonly Program[]>;
   readonly marks: (
-    runs: readonly Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>[],
+    runs: readonly Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs' | 'consistency'>[],
   ) => Promise<readonly RunMarks[]>;
   readonly summaries: (
     runs: readonly Pick<RunRecord, 'id' | 'firstBlock'>[],

@@ -228,7 +228,9 @@ class KeyScan {
       at: timeText(event),
       worker,
       outcome,
-      stale: this.#isStale(event, record),
+      stale:
+        this.#isStale(event, record) &&
+        this.#store.find(invocation)?.run.consistency !== 'serializable',
     };
     version.reads.push(read);
     return true;

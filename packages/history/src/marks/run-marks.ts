@@ -1,5 +1,5 @@
 /**
- * Which runs had a stale read, met siblings, lost an update, had write skew or repeated a request. Derived
+ * Which runs had a stale read, met siblings, lost an update, had a skew or repeated a request. Derived
  * from the recorded events on request, so that recording costs nothing more and blocks of every release
  * answer alike.
  */
@@ -11,6 +11,7 @@ import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { CommitReader } from './key-commits.ts';
 import { type LostUpdateMark, lostUpdatesIn, lostUpdatesOfTrace } from './lost-update-marks.ts';
 import { pinnedTrace } from '../traces/pins.ts';
+import { readSkewsOf } from './read-skew-marks.ts';
 import { REPEATED_FIELD, repeatersIn } from './repeated-request-marks.ts';
 import { isSettled, type RecordedRead, staleAmong, staleKeysOfTrace } from './stale-reads.ts';
 import {
@@ -24,7 +25,10 @@ import {
 } from '../store/stored-events.ts';
 import { writeSkewsOf } from './write-skew-marks.ts';
 
-export type MarkedRun = Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs'>;
+export type MarkedRun = Pick<RunRecord, 'id' | 'firstBlock' | 'startedAtMs' | 'consistency'>;
+
+/** The marks that are found from the records of runs, and not from the events of one block. */
+export type SkewMark = 'write-skew' | 'read-skew';
 
 const KEYS_PER_MARK_MAX = 5;
 /** Reads that are judged together. The deadline of a search is checked between two batches. */
@@ -151,13 +155,20 @@ export function marksOfRuns(store: BlockStore, runs: readonly MarkedRun[]): read
   }
   judgeBatch();
   // A run that is still going can add this mark, so it is not remembered with the others.
-  const skews = writeSkewsOf(store, store.findAll(runs.map(({ id }) => id)), isLate);
-  return runs.map(({ id }) => {
+  const ended = store.findAll(runs.map(({ id }) => id));
+  const [skews, readSkews] = [
+    writeSkewsOf(store, ended, isLate),
+    readSkewsOf(store, ended, isLate),
+  ];
+  return runs.map(({ id, consistency }) => {
+    const torn = new Map(readSkews.byRun.get(id)?.map((mark) => [mark.key, mark]));
     const byKey = new Map(skews.byRun.get(id)?.map(({ key, other }) => [key, { key, other }]));
     return {
       ...(found.get(id) ?? UNKNOWN),
       ...(byKey.size > 0 && { 'write-skew': [...byKey.values().take(KEYS_PER_MARK_MAX)] }),
-      ...(!skews.isComplete && { incomplete: true }),
+      ...(torn.size > 0 && { 'read-skew': [...torn.values().take(KEYS_PER_MARK_MAX)] }),
+      ...(consistency === 'serializable' && { stale: [] }),
+      ...(!(skews.isComplete && readSkews.isComplete) && { incomplete: true }),
     };
   });
 }
@@ -248,7 +259,7 @@ function lostUpdateRunsUpTo(
 /** For one search: a function from a written block to the runs that its events give the mark. */
 export function markedRunsFinder(
   store: BlockStore,
-  mark: Exclude<FilterMark, 'write-skew'>,
+  mark: Exclude<FilterMark, SkewMark>,
 ): (block: number) => readonly InvocationId[] {
   let batch: ReadonlyMap<number, readonly InvocationId[]> = new Map();
   const reader = new CommitReader(store);
@@ -268,6 +279,7 @@ export function markedAmong(
   mark: FilterMark,
 ): readonly InvocationId[] {
   if (mark === 'write-skew') return [...writeSkewsOf(store, runs).byRun.keys()];
+  if (mark === 'read-skew') return [...readSkewsOf(store, runs).byRun.keys()];
   const blocks = blocksOfRuns(store, runs);
   if (mark === 'siblings') return blocks.flatMap((block) => runsWithSiblingsIn(store, block));
   if (mark === 'repeated-request') return blocks.flatMap((block) => repeatersIn(store, block));

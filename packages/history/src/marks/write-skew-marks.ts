@@ -33,10 +33,10 @@ export interface MarkedForSkew extends WriteSkewMark {
 }
 
 /** A cache can miss the write of a run that has ended shortly before. */
-const STALE_MS = 1_000;
+export const STALE_MS = 1_000;
 /** A run is compared with the newest of its rivals, and with those of this many blocks. */
 const RIVALS_MAX = 20;
-const BLOCKS_BACK_MAX = 256;
+export const BLOCKS_BACK_MAX = 256;
 /** All pairs of a run's writes and reads are compared. */
 const ACCESSES_MAX = 200;
 

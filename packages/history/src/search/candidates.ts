@@ -14,7 +14,7 @@ import type { BlockStore, EndedRun } from '../store/block-store.ts';
 import { nameTerm, triggerTerm } from '../store/block.ts';
 import { accessorsIn, blocksWithKey, type KeyFilter, keyFiltersOf } from './key-filter.ts';
 import { hasRecordCondition, textSearchesOf } from './run-filter.ts';
-import { markedRunsFinder } from '../marks/run-marks.ts';
+import { markedRunsFinder, type SkewMark } from '../marks/run-marks.ts';
 
 /** One step of a search, which goes from the newest block to the oldest. A run may come in several steps. */
 export interface Step {
@@ -132,7 +132,7 @@ function eventBlocks(store: BlockStore, filter: RunFilter) {
 function* byMark(
   store: BlockStore,
   filter: RunFilter,
-  mark: Exclude<FilterMark, 'write-skew'>,
+  mark: Exclude<FilterMark, SkewMark>,
   first = 0,
 ): Generator<Step> {
   const range = eventBlocks(store, filter);
@@ -192,9 +192,12 @@ export function candidatesOf(
   const marks = marksOf(filter);
   if (filter.name !== undefined) return { steps: byName(store, filter.name), marks };
   if (keyFiltersOf(filter).length > 0) return { steps: byStretches(store, filter), marks };
-  // No term tells of a mark, so its way reads the events of every block. Write skew is found from records.
+  // No term tells of a mark, so its way reads the events of every block. Skews are found from records.
   const [mark, ...others] = marks;
-  return mark === undefined || mark === 'write-skew' || hasRecordCondition(filter)
+  return mark === undefined ||
+    mark === 'write-skew' ||
+    mark === 'read-skew' ||
+    hasRecordCondition(filter)
     ? { steps: byRecord(store, filter), marks }
     : { steps: byMark(store, filter, mark), marks: others };
 }

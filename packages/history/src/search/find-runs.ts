@@ -105,6 +105,7 @@ function withEvents(
   if (isAboutNodes(filter)) keep(matchingNode(store, left, filter));
   if (marks.includes('lost-update')) keep(markedAmong(store, left, 'lost-update'));
   if (marks.includes('write-skew')) keep(markedAmong(store, left, 'write-skew'));
+  if (marks.includes('read-skew')) keep(markedAmong(store, left, 'read-skew'));
   if (marks.includes('stale')) keep(markedAmong(store, left, 'stale'));
   return left;
 }

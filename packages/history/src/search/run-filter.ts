@@ -69,6 +69,7 @@ export function recordMatcher(filter: RunFilter): (run: RunRecord) => boolean {
     isOfDuration(run, filter) &&
     isOneOf(filter.cancelledRuns?.has(run.id) === true ? 'cancelled' : run.status, filter.status) &&
     (filter.worker?.some((worker) => run.workers.includes(worker)) ?? true) &&
+    (filter.stale === undefined || run.consistency !== 'serializable') &&
     (filter.restarted === undefined || filter.restarted === run.attempts > 1) &&
     (filter.retried === undefined || filter.retried === filter.retriedRuns?.has(run.id)) &&
     (filter.dismissed === undefined || filter.dismissed === filter.dismissedRuns?.has(run.id)) &&

@@ -251,6 +251,15 @@ test('a stale read counts only below serializable', () => {
   expect(readsAt('serializable')).toMatchObject({ hits: 2, stale: 0 });
 });
 
+test.each([
+  ['causal', ['stock']],
+  ['serializable', []],
+])('the mark and the filter for stale reads agree at %s', (consistency, stale) => {
+  const { store } = new History().second([{ puts: true }, { reads: 1, consistency }]).second();
+  expect(marksOfRuns(store, store.runsOf(1)).at(-1)?.stale).toEqual(stale);
+  expect(countRuns(store, { targets: [], stale: true }).runs).toBe(stale.length);
+});
+
 test('lock waits are counted, and the key with most refusals and waits is named', () => {
   const contentionOf = (...runs: Run[]) => new History().second(runs).traffic().contention;
   const setting = { lock: { key: 'a "b"', isOnlyRead: true } };

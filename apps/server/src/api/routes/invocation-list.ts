@@ -121,13 +121,16 @@ const listQuery = pageQuery.extend({
     ),
   dismissed: z.stringbool().optional().describe('Runs that are `dismissed`, or that are not.'),
   restarted: z.stringbool().optional().describe('Runs with more than one attempt.'),
-  stale: mark('Traced runs with a stale read.'),
+  stale: mark('Traced runs with a stale read, at a level below `serializable`.'),
   siblings: mark('Traced runs that read a register with siblings, or left one.'),
   'lost-update': mark(
     'Traced runs whose put of a key missed a write that happened after they read it.',
   ),
   'write-skew': mark(
     'Traced runs that missed a write of another run, while that run missed one of their writes.',
+  ),
+  'read-skew': mark(
+    'Traced runs that read a part of another run’s commit, and missed another part.',
   ),
   'repeated-request': mark(
     'Traced runs in which an abandoned attempt sent a request that the last attempt did not repeat.',

@@ -9,24 +9,14 @@ export interface MarkWord {
   readonly keys: readonly string[];
 }
 
-type MarkedRun = Pick<InvocationStatus, 'marks' | 'attempts'> &
-  Partial<Pick<InvocationStatus, 'consistency' | 'status'>>;
-
-/** In a run that has succeeded at Serializable, a stale read has caused a restart at most. */
-export function markedKeysOf(
-  { marks, consistency, status }: MarkedRun,
-  mark: 'stale' | 'siblings',
-): readonly string[] {
-  const isHarmless = mark === 'stale' && consistency === 'serializable' && status === 'succeeded';
-  return isHarmless ? [] : (marks?.[mark] ?? []);
-}
-
-export function markWordsOf(run: MarkedRun): readonly MarkWord[] {
+export function markWordsOf(
+  run: Pick<InvocationStatus, 'marks' | 'attempts'>,
+): readonly MarkWord[] {
   const { attempts } = run;
   return [
     ...anomaliesOf(run).map(({ name, keys }) => ({ text: name, tone: 'danger' as const, keys })),
     ...(['stale', 'siblings'] as const)
-      .map((text) => ({ text, tone: 'warning' as const, keys: markedKeysOf(run, text) }))
+      .map((text) => ({ text, tone: 'warning' as const, keys: run.marks?.[text] ?? [] }))
       .filter(({ keys }) => keys.length > 0),
     ...(attempts > 1 ? [{ text: countText(attempts - 1, 'restart'), keys: [] }] : []),
   ];

@@ -49,6 +49,7 @@ export function anomaliesOf({ marks }: Pick<InvocationStatus, 'marks'>) {
   const names = [
     ['lost-update', 'lost update'],
     ['write-skew', 'write skew'],
+    ['read-skew', 'read skew'],
   ] as const;
   return names.flatMap(([mark, name]) => {
     const keys = (marks?.[mark] ?? []).map(({ key }) => key);

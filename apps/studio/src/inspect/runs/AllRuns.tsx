@@ -79,6 +79,7 @@ export function AllRuns({ scope }: { readonly scope: AddressQuery | undefined })
   const needsTraces = [
     'lost-update',
     'write-skew',
+    'read-skew',
     'repeated-request',
     'stale',
     'siblings',

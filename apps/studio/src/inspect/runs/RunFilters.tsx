@@ -35,6 +35,7 @@ const rareNames = [
 const markLabels = {
   'lost-update': 'a lost update',
   'write-skew': 'write skew',
+  'read-skew': 'read skew',
   'repeated-request': 'an unaccounted request',
   stale: 'a stale read',
   siblings: 'siblings',

@@ -20,6 +20,12 @@ function scopeText({ run, findings, compared }: RunFindings): string {
       `It missed a write of ${skew.key} by the run ${skew.other}, which also missed one of ` +
       'this run’s writes. Their traces are too long or incomplete to tell the story.'
     );
+  const [torn] = run.marks?.['read-skew'] ?? [];
+  if (torn !== undefined && findings.every(({ name }) => name !== 'Read skew'))
+    return (
+      `It saw only a part of what the run ${torn.other} committed: it read the new ` +
+      `${torn.seen}, and the old ${torn.key}.`
+    );
   if (compared === undefined) return 'Only a run that succeeded with a complete trace is judged.';
   const scope =
     `For write skew and read skew it was compared with ${countText(compared, 'run')} that ` +
@@ -58,6 +64,9 @@ export function FindingSections({ invocation, isPlayable }: FindingSectionsProps
           {finding.writer && <Link href={sideBySideAddress(finding) ?? ''}>Side by side</Link>}
           {finding.name === 'Write skew' && (
             <Link href={runsAddress({ 'write-skew': 'true' })}>All runs with write skew</Link>
+          )}
+          {finding.name === 'Read skew' && (
+            <Link href={runsAddress({ 'read-skew': 'true' })}>All runs with read skew</Link>
           )}
           {finding.name === 'Lost update' && (
             <Link href={runsAddress({ 'lost-update': 'true', wrote: finding.key })}>

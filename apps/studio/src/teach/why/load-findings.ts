@@ -81,7 +81,6 @@ async function rivalsOf(client: Client, { status, trace }: TracedRun): Promise<T
 }
 
 async function marksOf(client: Client, run: TracedRun): Promise<RunMarks | undefined> {
-  if (!run.trace.events.some(({ kind }) => kind === 'storage.merged')) return undefined;
   return (await unwrap(findMarkedRun(client, run.status)))?.marks;
 }
 
@@ -89,10 +88,12 @@ async function markedFindingsOf(client: Client, run: TracedRun, marks: RunMarks 
   const lostUpdates = (marks?.['lost-update'] ?? []).map(async ({ key, other }) =>
     lostUpdateOf(run, key, other === undefined ? undefined : await tracedRun(client, other)),
   );
-  const skews = (marks?.['write-skew'] ?? []).map(async ({ other }) => {
-    const rival = await tracedRun(client, other);
-    return (rival && skewsOf(run, rival)) ?? [];
-  });
+  const skews = [...(marks?.['write-skew'] ?? []), ...(marks?.['read-skew'] ?? [])].map(
+    async ({ other }) => {
+      const rival = await tracedRun(client, other);
+      return (rival && skewsOf(run, rival)) ?? [];
+    },
+  );
   return [...(await Promise.all(lostUpdates)), ...(await Promise.all(skews)).flat()];
 }
 

@@ -6,7 +6,6 @@ import type { InvocationStatus } from '@stormglass/contract';
 import { Link } from 'wouter';
 import { listedRunAddress, runsAddress, whyAddress } from '../../address/addresses.ts';
 import { countText } from '../../text/format-amount.ts';
-import { markedKeysOf } from '../../text/mark-words.ts';
 import { anomaliesOf } from '../../text/run-texts.ts';
 import badges from '../../ui/Badge.module.css';
 import styles from './RunMarks.module.css';
@@ -20,6 +19,8 @@ const anomalyHints = {
   'lost-update': (keys: string) => `Its put of ${keys} missed another write.`,
   'write-skew': (keys: string) =>
     `It missed a write of ${keys} by another run, which also missed one of this run’s writes.`,
+  'read-skew': (keys: string) =>
+    `It saw only a part of what another run committed, and missed its write of ${keys}.`,
 };
 
 export function RunMarks({ run }: { readonly run: InvocationStatus }) {
@@ -58,7 +59,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
         </Link>
       ))}
       {keyMarks.map(({ mark, hint }) => {
-        const keys = markedKeysOf(run, mark);
+        const keys = marks?.[mark] ?? [];
         const [key] = keys;
         return (
           key !== undefined && (
@@ -82,7 +83,7 @@ export function RunMarks({ run }: { readonly run: InvocationStatus }) {
           className={styles['unknown']}
           title={
             'Its trace is off, incomplete or still being written, so it may have lost ' +
-            'updates, write skew, unaccounted requests, stale reads or siblings that are not ' +
+            'updates, skews, unaccounted requests, stale reads or siblings that are not ' +
             'marked.'
           }
         >
