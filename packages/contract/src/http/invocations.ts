@@ -157,7 +157,9 @@ const runMarks = z.object({
   'lost-update': z.array(z.object({ key: z.string(), other: z.string().optional() })).optional(),
   /** Keys of which it missed a write of `other`, which missed one of its own. Absent without any. */
   'write-skew': z.array(z.object({ key: z.string(), other: z.string() })).optional(),
-  /** Keys of which it missed the write of `other`, although it read that commit's `seen`. Absent without any. */
+  /**
+   * Keys of which it missed the write of `other`, although it read that commit's `seen`. Absent without any.
+   */
   'read-skew': z
     .array(z.object({ key: z.string(), seen: z.string(), other: z.string() }))
     .optional(),

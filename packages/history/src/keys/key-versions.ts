@@ -284,7 +284,9 @@ class KeyScan {
 export const readKeyVersions = (store: BlockStore, query: KeyVersionsQuery): KeyVersions =>
   new KeyScan(store, query).page();
 
-/** Whether the blocks from `first` on leave a page as it is: its runs had ended, and none is about the key. */
+/**
+ * Whether the blocks from `first` on leave a page as it is: its runs had ended, and none is about the key.
+ */
 export function outlastsBlocks(
   store: BlockStore,
   key: Key,

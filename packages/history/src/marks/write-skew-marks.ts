@@ -259,7 +259,10 @@ export class SkewFinder {
   }
 }
 
-/** The marks of these runs, and possibly of others. `isComplete` is false if the time was up before all were found. */
+/**
+ * The marks of these runs, and possibly of others. `isComplete` is false if the time was up before all were
+ * found.
+ */
 export function writeSkewsOf(
   store: BlockStore,
   runs: readonly Pick<EndedRun, 'block'>[],

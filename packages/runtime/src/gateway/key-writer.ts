@@ -404,8 +404,8 @@ function firstMerge(
 }
 
 /**
- * The failure for a write that was resent, and refused for a condition or a lock. The refusal answers only one
- * of its copies. Another may have been applied, so a new write could take effect a second time.
+ * The failure for a write that was resent, and refused for a condition or a lock. The refusal answers only
+ * one of its copies. Another may have been applied, so a new write could take effect a second time.
  */
 const unknownOutcome = (key: Key): Failure => ({
   type: 'unavailable',

@@ -21,7 +21,7 @@ function judged(manner, statements, { sinceUs = 0, outcome = 'ok', more = [] } =
     { kind: 'requested', name: 'bank/0', sinceUs: 0, atUs: 10, outcome: 'ok' },
     { kind: 'requested', name: 'bank', sinceUs: 0, atUs: 10, outcome: 'ok' },
     ...statements.map((shown) => chunkOf('bank/1', 30, shown)),
-    { kind: 'requested', name: 'bank/1', sinceUs, atUs: 30, outcome },
+    { kind: 'requested', name: 'bank/1', run: 'r1', sinceUs, atUs: 30, outcome },
     { kind: 'effects', values },
     ...more,
   ];
@@ -57,4 +57,12 @@ test('[BANK3] only a fault breaks a stream or keeps a change from a polling run'
   expect(judged('polls', unseen, { more })).toEqual([]);
   expect(judged('streams one account', [], { outcome: 'stream-broken' })).toHaveLength(1);
   expect(judged('streams one account', [], { outcome: 'stream-broken', more })).toEqual([]);
+});
+
+test('[BANK4] a reader takes no lock before its fourth attempt', () => {
+  const more = [{ kind: 'queued-for-locks', holder: 'r1' }];
+  expect(judged('audits', [{ ...BOTH, attempts: 3 }], { more })).toEqual([
+    'has taken a lock in its first 3 attempts',
+  ]);
+  expect(judged('audits', [{ ...BOTH, attempts: 4 }], { more })).toEqual([]);
 });

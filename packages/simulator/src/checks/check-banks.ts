@@ -22,11 +22,14 @@ import type { Violation } from './violation.ts';
 const OPEN_OUTCOMES = new Set(['unanswered', 'unavailable', 'stream-broken']);
 /** A run that waits for the key `closed` reads it twice more after this time. */
 const WAITS_US = 1_000_000;
+/** A run that neither writes nor sends takes no lock in this many attempts. */
+const LOCK_FREE_ATTEMPTS = 3;
 
 interface Run extends BankRun {
   readonly request: RequestedEntry;
   readonly statements: readonly (Statement & { readonly atUs: number })[];
   readonly paymentsAtUs: readonly number[];
+  readonly hasLocked: boolean;
 }
 
 const lengthOf = ({ accounts }: Statement): number => accounts[0]?.length ?? 0;
@@ -55,6 +58,7 @@ export function checkBanks(
         [
           ...wrongOrder(run, runs, debits),
           ...wrongEffects(run, debits),
+          ...wrongLocks(run),
           ...(isCalm(run.request) ? wrongWithoutFault(run, closedUs) : []),
         ].map((what) => `${run.request.name}, which ${run.manner}, ${what}`),
       ),
@@ -77,7 +81,10 @@ const runsOf = (step: BankStep, history: SimHistory): readonly Run[] =>
     const paymentsAtUs = history.flatMap((entry) =>
       entry.kind === 'parcel' && entry.name === name ? entry.atUs : [],
     );
-    return request === undefined ? [] : [{ ...run, request, statements, paymentsAtUs }];
+    const hasLocked = history.some(
+      (entry) => entry.kind === 'queued-for-locks' && entry.holder === request?.run,
+    );
+    return request === undefined ? [] : [{ ...run, request, statements, paymentsAtUs, hasLocked }];
   });
 
 function* wrongOrder(run: Run, runs: readonly Run[], order: readonly string[]): Iterable<string> {
@@ -113,6 +120,12 @@ function* wrongEffects(run: Run, order: readonly string[]): Iterable<string> {
     yield `has failed with ${outcome}, and left its transfer`;
 }
 
+function* wrongLocks({ manner, hasLocked, statements }: Run): Iterable<string> {
+  const { attempts = Infinity } = statements.at(-1) ?? {};
+  if (manner === 'audits' && hasLocked && attempts <= LOCK_FREE_ATTEMPTS)
+    yield `has taken a lock in its first ${attempts} attempts`;
+}
+
 function* wrongWithoutFault(run: Run, closedUs: number): Iterable<string> {
   const { manner, request, statements } = run;
   const { isClosed, messages = 0 } = statements.at(-1) ?? {};
@@ -139,6 +152,14 @@ function notePromises(run: Run, runs: readonly Run[], meet: Meet): void {
   const isContended = first.accounts.some((names) => names.length > 1);
   meet('a reader passes at an instant in the past', manner === 'audits' && wasOvertaken);
   meet('a run pays once before a contended write', manner === 'pays first' && isContended);
+  meet(
+    'a restart repeats the timestamp of a payment',
+    manner === 'pays with a timestamp' && (first.attempts ?? 1) > 1,
+  );
+  meet(
+    'runs that cannot write pay side by side',
+    manner === 'pays and cannot write' && others.some(paysMeanwhile),
+  );
   meet('a run sends before a contended write', manner === 'sends first' && isContended);
   meet(
     'runs that share their locks pay side by side',

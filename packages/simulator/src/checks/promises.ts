@@ -14,6 +14,8 @@ export const PROMISES = {
   'a stream shows a transfer between two chunks': 'BANK1',
   'an early response follows its commit': 'BANK1',
   'a run pays once before a contended write': 'BANK2',
+  'a restart repeats the timestamp of a payment': 'BANK2',
+  'runs that cannot write pay side by side': 'BANK2',
   'runs that share their locks pay side by side': 'BANK2',
   'a run sends before a contended write': 'BANK3',
   'a polling run sees a change': 'BANK3',

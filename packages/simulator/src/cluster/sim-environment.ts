@@ -28,6 +28,7 @@ import type { SimLifetime } from '../world/sim-lifetime.ts';
 import type { SimNetwork } from '../world/sim-network.ts';
 import { SimDisk } from '../world/sim-store.ts';
 import type { Planted } from './planted.ts';
+import { writtenPrefixesIn } from '../schedule/definitions.ts';
 
 /** The scheduler's means of adding, draining and ending workers. */
 export type Supervision = Pick<
@@ -123,7 +124,7 @@ export class SimEnvironment {
       random: this.random.fork(`${address} from ${queue.nowUs}`),
       transport: network.transportOf(address, lifetime),
       events: this.#log.sinkOf(lifetime),
-      writtenPrefixesOf: steering.writtenPrefixesOf,
+      writtenPrefixesOf: steering.writtenPrefixesOf ?? writtenPrefixesIn(this.scenario),
       clusterProtocol: () =>
         queue.nowUs < upgradeEndsAtMs * 1_000 ? PROTOCOL_VERSION_MIN : PROTOCOL_VERSION,
     };

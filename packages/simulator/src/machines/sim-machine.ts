@@ -54,6 +54,7 @@ import type { SimEngine } from './sim-engine.ts';
 import { labelsOf, SimLoans } from './sim-loans.ts';
 import type { SimLinksPort, SimMachineLinks } from './sim-machine-links.ts';
 import { machinesOf, SimServices } from './sim-services.ts';
+import { writtenPrefixesIn } from '../schedule/definitions.ts';
 
 const SERVER: Address = 'server';
 
@@ -264,6 +265,7 @@ export class SimMachine {
         clock: this.#clock,
         timers: simTimers(queue, lifetime, this.clock),
         processPauseUs: lifetime.processPauseUs,
+        writtenPrefixesOf: writtenPrefixesIn(scenario),
         random: random.fork(this.name),
         transport: this.network.transportOf(SERVER, lifetime),
         events: this.#sinkOf(lifetime),

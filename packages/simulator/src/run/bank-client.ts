@@ -2,16 +2,10 @@
  * The client of a bank. It sends all runs side by side, each to the next machine, and records every statement
  * that it receives as a chunk.
  */
-import { must, type Result, succeed } from '@stormglass/core';
+import { type InvocationId, must, type Result, succeed } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { Services } from '../machines/sim-services.ts';
-import {
-  BANK_FUNCTIONS,
-  bankKeyOf,
-  type BankRun,
-  type BankStep,
-  isWriting,
-} from '../schedule/bank-step.ts';
+import { bankKeyOf, type BankRun, type BankStep, functionOf } from '../schedule/bank-step.ts';
 import { exitNameOf } from '../schedule/exit-step.ts';
 import type { ServiceLine, ServiceLineOptions } from './service-line.ts';
 import { valuesOf } from './service-requests.ts';
@@ -22,10 +16,10 @@ export async function sendBankRuns(
   client: number,
   step: BankStep,
 ): Promise<void> {
-  const call = async (own: Services, name: string, run: BankRun): Promise<Result<unknown>> => {
+  const call = async (own: Services, name: string, run: BankRun): Promise<Result<InvocationId>> => {
     const { manner, workMs } = run;
     const show = (value: string): void => record({ kind: 'chunk', atUs: queue.nowUs, name, value });
-    const dag = BANK_FUNCTIONS[isWriting(manner) ? 'writer' : 'reader'];
+    const dag = functionOf(manner);
     const streams = manner.startsWith('streams');
     const id = own.invocations.newId(true);
     const stop = own.cluster.client.outbound.listen(id, {
@@ -45,11 +39,15 @@ export async function sendBankRuns(
       ...((streams || manner === 'responds early') && { stream: 'live' as const }),
     } as const);
     const made = await own.invocations.submit(request, undefined, false, { id }).finally(stop);
-    if (!made.ok || made.value.status === 'accepted') return made;
-    const { failure, results } = made.value.answer;
+    if (!made.ok) return made;
+    if (made.value.status === 'accepted') return succeed(id);
+    const { failure, results, attempts } = made.value.answer;
     if (failure !== undefined) return { ok: false, failure };
-    if (!streams) show(must(results.get(dag), 'The function returns a statement'));
-    return made;
+    if (!streams) {
+      const statement = must(results.get(dag), 'The function returns a statement');
+      show(JSON.stringify({ ...JSON.parse(statement), attempts }));
+    }
+    return succeed(id);
   };
   const send = async (run: BankRun, index: number): Promise<void> => {
     await line.wait(run.afterMs);
@@ -64,7 +62,14 @@ export async function sendBankRuns(
     // `checkBanks` judges these two failures, and `checkLiveness` all others.
     const isOwn = outcome === 'stream-broken' || outcome === 'not-serializable';
     record({ kind: 'waited', ...times, client, key: name, isAnswered, ...(!isOwn && { failure }) });
-    record({ kind: 'requested', ...times, what: 'bank', name, outcome });
+    record({
+      kind: 'requested',
+      ...times,
+      what: 'bank',
+      name,
+      outcome,
+      ...(answer?.ok === true && { run: answer.value }),
+    });
   };
   const close = async (): Promise<void> => {
     await line.wait(step.closesAfterMs);

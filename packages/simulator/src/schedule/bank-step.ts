@@ -8,6 +8,7 @@ import type { Key } from '@stormglass/core';
 export const READING_MANNERS = [
   'audits',
   'pays under shared locks',
+  'pays and cannot write',
   'polls',
   'polls after a commit',
   'streams both accounts',
@@ -17,6 +18,7 @@ export const READING_MANNERS = [
 export const WRITING_MANNERS = [
   'transfers',
   'pays first',
+  'pays with a timestamp',
   'sends first',
   'streams first',
   'responds early',
@@ -41,10 +43,19 @@ export interface BankStep {
   readonly runs: readonly BankRun[];
 }
 
-export const BANK_FUNCTIONS = { reader: 'readAccounts', writer: 'writeAccounts' } as const;
+export const BANK_FUNCTIONS = {
+  reader: 'readAccounts',
+  payer: 'payFromAccounts',
+  writer: 'writeAccounts',
+} as const;
 
 export const isWriting = (manner: BankManner): boolean =>
   WRITING_MANNERS.some((one) => one === manner);
+
+export function functionOf(manner: BankManner): string {
+  if (manner === 'pays and cannot write') return BANK_FUNCTIONS.payer;
+  return BANK_FUNCTIONS[isWriting(manner) ? 'writer' : 'reader'];
+}
 
 export const bankKeyOf = (name: string, part: 'debits' | 'credits' | 'closed'): Key =>
   `~/${name}/${part}`;
@@ -60,4 +71,6 @@ export interface Statement {
   readonly isClosed?: boolean | undefined;
   /** How many messages all attempts of its run have sent. */
   readonly messages?: number | undefined;
+  /** In a result: how many attempts its run has made. */
+  readonly attempts?: number | undefined;
 }

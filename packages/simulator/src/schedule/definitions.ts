@@ -2,7 +2,7 @@
  * The functions and DAGs of a scenario, as the registry takes them.
  */
 import type { DagEdge, FunctionDefinition } from '@stormglass/core';
-import type { ScenarioDag, ScenarioFunction } from './scenario.ts';
+import type { Scenario, ScenarioDag, ScenarioFunction } from './scenario.ts';
 
 const FUNCTION_TIMEOUT_MS = 10_000;
 /** A pause that outlasts the timeout of a function. */
@@ -68,3 +68,9 @@ export const dagOf = ({
   ...(runName && { runName }),
   version: 0,
 });
+
+/** The analysis of the scenario's scripts. */
+export const writtenPrefixesIn =
+  ({ functions }: Pick<Scenario, 'functions'>) =>
+  ({ name }: FunctionDefinition): readonly string[] =>
+    functions.find((declared) => declared.name === name)?.writtenPrefixes ?? [''];

@@ -75,8 +75,8 @@ export type NoteStep = StartStep | SignalStep | WatchStep | TouchStep;
 export const TOUCH_TTL_MS = 700;
 
 /**
- * The keys of the starter `name`, and of the run that it starts as `name/index`. Both add 1 and put a mark, and
- * the second also puts the time.
+ * The keys of the starter `name`, and of the run that it starts as `name/index`. Both add 1 and put a mark,
+ * and the second also puts the time.
  */
 export const startKeysOf = (name: string): readonly [count: Key, mark: Key, began: Key] => [
   `~/started/${name}`,
@@ -117,7 +117,9 @@ export const replacedKeyOf = (name: string, version: unknown): Key =>
 
 export type RunSpan = readonly [beganUs: number, endedUs: number, by: string | null];
 
-/** The change that a run of a trigger with `on` got. It stands where the others have their {@link RunSpan}. */
+/**
+ * The change that a run of a trigger with `on` got. It stands where the others have their {@link RunSpan}.
+ */
 export type SeenChange = readonly [
   cause: string,
   before: number | null,

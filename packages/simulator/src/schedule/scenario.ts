@@ -55,6 +55,8 @@ export interface ScenarioFunction {
   readonly idempotencyKeys?: 'own' | 'drawn' | undefined;
   /** The text in which the platform looks for writes; by default empty. It never runs. */
   readonly source?: string | undefined;
+  /** How the keys that it may write begin, as an analysis of its code would find. By default any key. */
+  readonly writtenPrefixes?: readonly string[] | undefined;
   readonly script: Script;
 }
 

@@ -20,6 +20,7 @@ import type { EventQueue } from '../world/event-queue.ts';
 import {
   callId,
   commit,
+  dateMs,
   flush,
   get,
   getShared,
@@ -93,8 +94,10 @@ const reader: ScenarioFunction = {
   *script(name, step, manner, time) {
     const [bank, workMs] = [String(step), Number(time)];
     switch (manner) {
+      case 'pays and cannot write':
       case 'pays under shared locks': {
-        const statement = yield* readAccounts(bank, workMs, getShared);
+        const read = manner === 'pays under shared locks' ? getShared : get;
+        const statement = yield* readAccounts(bank, workMs, read);
         yield* book(String(name));
         yield* work(workMs);
         return statement;
@@ -122,6 +125,8 @@ const reader: ScenarioFunction = {
   },
 };
 
+const payer: ScenarioFunction = { ...reader, name: BANK_FUNCTIONS.payer, writtenPrefixes: [] };
+
 const writer: ScenarioFunction = {
   name: BANK_FUNCTIONS.writer,
   parameters: PARAMETERS,
@@ -130,6 +135,7 @@ const writer: ScenarioFunction = {
     const [name, bank, workMs] = [String(run), String(step), Number(time)];
     const messages = manner === 'sends first' ? yield* sendToItself(name) : undefined;
     if (manner === 'pays first') yield* book(name);
+    if (manner === 'pays with a timestamp') yield* book(name, String(yield* dateMs()));
     if (manner === 'streams first') yield* stream([yield* readAccounts(bank, workMs)], 0);
     const statement = { ...(yield* transfer(name, bank, workMs)), messages };
     if (manner === 'flushes') yield* flush();
@@ -139,7 +145,7 @@ const writer: ScenarioFunction = {
   },
 };
 
-export const bankFunctions = [reader, writer];
+export const bankFunctions = [reader, payer, writer];
 
 export function drawBank(random: Random, name: string): BankStep {
   // With only some manners in a step, each meets its own kind.

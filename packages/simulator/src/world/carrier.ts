@@ -19,17 +19,17 @@ export function askCarrier(world: EventQueue, { method, url }: FetchRequest): st
   return String(ledger.filter((one) => one === url).length);
 }
 
-function* request(id: number, method: string, reference: string): ScriptRun<number> {
+function* request(id: number, method: string, reference: string, body?: string): ScriptRun<number> {
   const url = CARRIER_URL + reference;
   const head = { method, url, headers: [], isBase64Encoded: false, redirect: 'follow' as const };
-  const reply = yield { type: 'fetch', id, request: head };
+  const reply = yield { type: 'fetch', id, request: { ...head, ...(body && { body }) } };
   if (reply.status === 'fetched' && reply.outcome.type === 'response')
     return Number(reply.outcome.body);
   throw new Error(`The carrier has not answered the ${method}.`);
 }
 
-export function* book(reference: string): ScriptRun<void> {
-  yield* request(1, 'POST', reference);
+export function* book(reference: string, body?: string): ScriptRun<void> {
+  yield* request(1, 'POST', reference, body);
 }
 
 /** Asks first, as docs/guides/effects.md advises. */

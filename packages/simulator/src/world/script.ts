@@ -26,6 +26,11 @@ interface Now {
   readonly type: 'now';
 }
 
+/** `Date.now()`, which a restart repeats. The host answers synchronously. */
+interface DateNow {
+  readonly type: 'date';
+}
+
 /** Suspends the script until `resume` is called. */
 interface Pause {
   readonly type: 'pause';
@@ -48,7 +53,7 @@ interface All {
   readonly requests: readonly CloudRequest[];
 }
 
-export type ScriptStep = CloudRequest | Work | Pause | OwnId | Now | InWorld | All;
+export type ScriptStep = CloudRequest | Work | Pause | OwnId | Now | DateNow | InWorld | All;
 export type ScriptRun<Result = unknown> = Generator<ScriptStep, Result, CloudReply>;
 
 /** Arguments in the order of the parameters, decoded; the result is JSON data. */
@@ -72,7 +77,7 @@ export class RefusedRequest extends Error {
 const decode = (value: EncodedValue | undefined): unknown =>
   value === undefined ? undefined : JSON.parse(value);
 
-function* valuesOf(request: CloudRequest | OwnId | Now): ScriptRun<readonly unknown[]> {
+function* valuesOf(request: CloudRequest | OwnId | Now | DateNow): ScriptRun<readonly unknown[]> {
   const reply = yield request;
   return reply.status === 'values' ? reply.values.map(decode) : [];
 }
@@ -103,6 +108,11 @@ export function* callKey(): ScriptRun<string> {
 /** Microseconds of virtual time. */
 export function* nowUs(): ScriptRun<number> {
   const [now] = yield* valuesOf({ type: 'now' });
+  return Number(now);
+}
+
+export function* dateMs(): ScriptRun<number> {
+  const [now] = yield* valuesOf({ type: 'date' });
   return Number(now);
 }
 

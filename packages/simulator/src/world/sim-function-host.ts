@@ -57,6 +57,8 @@ interface Call {
   readonly listener: CallListener;
   readonly timeoutMs: number;
   cancelTimeout: Cancel;
+  /** The readings of an earlier attempt that the call has yet to get. */
+  repeatedMs?: number[];
 }
 
 /** A generator is resumed with a reply or by throwing into it. */
@@ -151,8 +153,19 @@ export class SimFunctionHost implements FunctionHost {
       else if (step.value.type === 'id') resumption = replyWith(call.id);
       else if (step.value.type === 'key') resumption = replyWith(keyOf(call));
       else if (step.value.type === 'now') resumption = replyWith(this.#options.queue.nowUs);
+      else if (step.value.type === 'date') resumption = replyWith(this.#dateMs(call));
       else resumption = this.#request(call, [step.value]);
     }
+  }
+
+  #dateMs(call: Call): number {
+    const { repeatable } = call.listener;
+    call.repeatedMs ??= (repeatable?.earlierClock()?.readings ?? []).flatMap(([ms, count]) =>
+      Array.from({ length: count }, () => ms),
+    );
+    const ms = call.repeatedMs.shift() ?? Math.floor(this.#options.queue.nowUs / 1_000);
+    repeatable?.noteClock([[ms, 1]]);
+    return ms;
   }
 
   /** Returns a synchronous reply. A later reply resumes the call by itself. */
