@@ -191,7 +191,7 @@ test('a stale read is found among 400 runs', async ({ api, page, studio }) => {
   });
 
   await test.step('a lost update names the other run, and opens both in the Lab', async () => {
-    await api.putFunction('take', TAKE, PATIENT);
+    await api.putFunction('take', TAKE, { ...PATIENT, consistency: 'lww' });
     const slow = await api.startFunction('take', { slow: true });
     await expect.poll(() => api.findKey('taking')).toBeDefined();
     const other = (await api.invokeFunction('take', { slow: false })).invocation;

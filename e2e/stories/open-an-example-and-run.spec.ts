@@ -84,7 +84,7 @@ test('an example runs, and its runs can be watched and reloaded', async ({
       await cloud.recv({ timeoutMs: ms })
       return before + ms
     }`,
-      { timeoutMs: 30_000 },
+      { timeoutMs: 30_000, consistency: 'lww' },
     );
     await api.putDag(dag, {
       nodes: ['a', 'b'].map((id) => ({ id, function: wait })),

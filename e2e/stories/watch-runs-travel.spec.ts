@@ -54,6 +54,7 @@ test('the marks that move in Live are those of the traces, and Pause stops them'
   await api.putFunction('take', TAKE, PATIENT);
   await api.putFunction('wake', 'export default (id, cloud) => cloud.send(id, true)');
   await api.putDag('till', {
+    consistency: 'lww',
     nodes: ['parse', 'take'].map((id) => ({ id, function: id })),
     edges: [{ from: 'parse', to: 'take', parameter: 'slow' }],
   });
