@@ -56,6 +56,7 @@ import { boxesOf, useDrawnText } from '../../base/blocks/drawn-names.ts';
 import { EditBlockLink } from './EditBlockLink.tsx';
 import { verdictText } from '../../base/run/run-verdict.ts';
 import styles from './Run.module.css';
+import { ReadSkewNote } from './ReadSkewNote.tsx';
 
 interface Props {
   readonly page: RunPage;
@@ -376,6 +377,9 @@ export function RunHead({ page }: Props) {
             <Returned run={record} />
           </p>
         )}
+        {page.marks?.['read-skew']?.slice(0, 1).map((mark) => (
+          <ReadSkewNote key={mark.key} mark={mark} />
+        ))}
         <Summary page={page} />
         <ConflictCaption />
       </div>
