@@ -307,7 +307,7 @@ function Summary({ page }: Props) {
         </>
       )}
       {ended.map((one) => `${endedWaitText(one, now)}. `)}
-      {restart !== undefined && `It started again: ${restart.replace(/\.?$/u, '.')} `}
+      {restart !== undefined && `It started again. ${restart.replace(/\.?$/u, '.')} `}
       {restart !== undefined && !hasPython(program.functions) && (
         <>
           <RaceLink run={record.invocation} />{' '}

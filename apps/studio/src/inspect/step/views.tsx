@@ -105,12 +105,15 @@ export function TracksOfOne(props: OneRunProps & { readonly branches: Branches }
     const { record, isOwn, key } = moment;
     const node = isOwn && 'node' in record ? topNodeOf(record.node ?? '') : '';
     const isCommit = record.kind === 'storage.merged';
+    const isRefusal = record.kind === 'commit.refused';
     const isBad = isConflict(timeline, moment);
+    const words = isCommit ? 'commits' : isRefusal ? 'is refused' : operationText(moment);
     const isNamed =
-      isOwn && (key === followed || isBad || isScan(record) || record.kind === 'cache.refused');
+      isOwn &&
+      (key === followed || isBad || isRefusal || isScan(record) || record.kind === 'cache.refused');
     return {
       track: branches.trackOf.get(node) ?? 0,
-      text: isNamed ? (isCommit ? 'commits' : operationText(moment)) : undefined,
+      text: isNamed ? words : undefined,
       title: drawn(sentenceText(stepSentence(timeline, moment, followed, graph.edges))),
       mark: markOnTrack(moment),
       tone: isBad ? ('bad' as const) : undefined,
