@@ -93,18 +93,34 @@ function comparisonAt(timeline: Timeline, head: Moment, { comparison }: KeyState
   return rows.length > 1 ? ({ kind: 'concurrent', rows } as const) : undefined;
 }
 
-/** The version that a refused attempt had read, beside the one that the store had by then. */
-function refusalOf(timeline: Timeline, { record }: Moment, key: string): KeyComparison | undefined {
+/**
+ * The version that a refused attempt had read, beside the one that the store had by then. If the store was
+ * still saving the other run's write, that is the next version of the key.
+ */
+function refusalOf(
+  timeline: Timeline,
+  { record, index }: Moment,
+  key: string,
+): KeyComparison | undefined {
   if (record.kind !== 'commit.refused' || record.key !== key) return undefined;
-  const { read, found } = record;
-  if (read === undefined || coversVector(read, found)) return undefined;
+  const { read, because } = record;
+  if (read === undefined) return undefined;
+  const saving =
+    because === 'prepared' && coversVector(read, record.found)
+      ? timeline.moments.find(
+          (later) =>
+            later.index > index && later.key === key && later.record.kind === 'storage.merged',
+        )
+      : undefined;
+  const found = (saving?.isOwn === false ? saving.version : undefined) ?? record.found;
+  if (coversVector(read, found)) return undefined;
   const rowOf = (name: string, label: string, version: VersionVector): Held => {
     const { preview, siblings } = copyOf([timeline], key, version);
     return { name, label, version, preview: siblings === 0 ? 'none' : preview };
   };
   return {
     kind: 'stale',
-    rows: [rowOf('the run', 'read', read), rowOf('the store', 'has', found)],
+    rows: [rowOf('the run', 'read', read), rowOf('the store', saving ? 'is saving' : 'has', found)],
   };
 }
 
