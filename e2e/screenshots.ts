@@ -145,6 +145,7 @@ async function takeTutorial(browser: Browser, baseURL: string): Promise<void> {
   await playTutorial(new StudioDriver(page), async (name) => {
     if (name === 'connect' || name === 'hit')
       await page.getByRole('button', { name: 'Fit everything in view' }).click();
+    if (name === 'race') await page.getByRole('button', { name: 'Dismiss' }).click();
     if (name === 'live') await fillCharts(page);
     await take(page, `tutorial-${name}`);
   });
