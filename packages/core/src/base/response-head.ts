@@ -112,6 +112,18 @@ const FIELD_OF_DATA = String.raw`"\u0073tatusCode":`;
  */
 export const asData = (value: EncodedValue): EncodedValue => value.replaceAll(FIELD, FIELD_OF_DATA);
 
+/**
+ * The JSON of a part of a value. The part is data if the value has data, or if it lies inside a response.
+ * @param whole the text from which `decoded` was parsed
+ */
+export function textOfPart(whole: EncodedValue, decoded: unknown, part: unknown): EncodedValue {
+  const text = JSON.stringify(part);
+  if (text === undefined || !text.includes(FIELD)) return text;
+  const isInResponse =
+    part !== decoded && hasMembers(decoded) && Object.hasOwn(decoded, 'statusCode');
+  return isInResponse || whole.includes(FIELD_OF_DATA) ? asData(text) : text;
+}
+
 /** Undoes {@link asData}, for a caller. */
 export const plainlySpelled = (value: EncodedValue): EncodedValue =>
   value.replaceAll(FIELD_OF_DATA, FIELD);

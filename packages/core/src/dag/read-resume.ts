@@ -10,6 +10,7 @@ import { conditionOf } from './condition.ts';
 import { checkDeclaredAnswer } from './declared-answer.ts';
 import { evaluate } from './expression.ts';
 import type { AskedValue, WaitAnswers } from './wait-answers.ts';
+import { textOfPart } from '../base/response-head.ts';
 
 type Path = AskedValue['path'];
 
@@ -77,5 +78,5 @@ export function readResume(
     const value = condition.about === 'result' ? evaluate(condition, { result }) : undefined;
     if (value?.ok === false) return refusal(value.failure.detail);
   }
-  return succeed(result === before ? sent : JSON.stringify(result));
+  return succeed(result === before ? sent : textOfPart(sent, result, result));
 }

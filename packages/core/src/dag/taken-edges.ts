@@ -6,6 +6,7 @@ import type { EncodedValue } from '../base/ids.ts';
 import { conditionOf, isTimeoutEdge } from './condition.ts';
 import type { DagEdge } from './dag.ts';
 import { type ConditionSubject, evaluate, isTruthy } from './expression.ts';
+import { textOfPart } from '../base/response-head.ts';
 
 export type NodeOutcome =
   /** `value` is absent when the function returned nothing. Only a wait can be timed out. */
@@ -53,9 +54,10 @@ export function takenEdges<Edge extends DagEdge>(
   if (isFailed && isUncaught(outcome.failure)) return succeed(taken);
   const whole = isFailed ? JSON.stringify(errorOfFailure(outcome.failure)) : outcome.value;
   let subject: ConditionSubject | undefined;
+  let decoded: unknown;
   const valueOf = (text: string): Result<unknown> => {
     if (subject === undefined) {
-      const decoded: unknown = whole === undefined ? undefined : JSON.parse(whole);
+      decoded = whole === undefined ? undefined : JSON.parse(whole);
       subject = isFailed ? { error: decoded } : { result: decoded };
     }
     const condition = conditionOf(text);
@@ -65,7 +67,7 @@ export function takenEdges<Edge extends DagEdge>(
   let texts: Map<unknown, EncodedValue | undefined> | undefined;
   const textOf = (part: unknown): EncodedValue | undefined => {
     texts ??= new Map();
-    if (!texts.has(part)) texts.set(part, JSON.stringify(part));
+    if (!texts.has(part)) texts.set(part, textOfPart(whole ?? '', decoded, part));
     return texts.get(part);
   };
   const about = isFailed ? 'error' : 'result';

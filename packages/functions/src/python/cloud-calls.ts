@@ -9,6 +9,7 @@ import { decode } from '../javascript/bridge/decode.ts';
 import { connectHost, type HostCalls, type Operation } from '../javascript/bridge/host.ts';
 import { parseRequest } from '../javascript/calls/cloud-codec.ts';
 import type { OutgoingFrame } from './wire.ts';
+import { noteData } from '../javascript/bridge/data-objects.ts';
 
 const json = JSON.stringify;
 
@@ -29,9 +30,17 @@ function applied(owner: unknown, method: string, values: readonly unknown[]): un
   return member(...values);
 }
 
+/** Python says in a further argument which of the values that it passes on are data. */
+function dataAmong(method: string, [, values, third, fourth]: readonly unknown[]): unknown[] {
+  if (method === 'resume') return fourth === true ? [third] : [];
+  if (method !== 'invoke' || !isOptions(values) || !Array.isArray(third)) return [];
+  return third.map((name) => values[String(name)] ?? null);
+}
+
 /** Makes the two arguments that JSON cannot carry as the bridge takes them. */
 function argumentsOf(cloud: Cloud, method: string, given: readonly unknown[]): readonly unknown[] {
   const [first, second] = given;
+  for (const value of dataAmong(method, given)) noteData(value, json(value));
   if (method === 'merge' && Array.isArray(second))
     return [first, applied(cloud.lattice, String(second[0]), [second[1]])];
   return method === 'hmac' ? [first, decode(json(second ?? null)), given[2]] : given;

@@ -44,6 +44,7 @@ import {
 } from './primordials.ts';
 import { asThrown, withCode } from './refusal.ts';
 import { callChange, inAsyncContext, inTurn } from './updates.ts';
+import { spellResult } from './data-objects.ts';
 
 /** Must equal `TTL_MS_MAX` of core, which the bridge cannot import. */
 const TTL_MS_MAX = 50 * 365 * 24 * 60 * 60 * 1_000;
@@ -300,7 +301,7 @@ function addCallee(values: string[], call: string, name: unknown, given: unknown
   for (let index = 0; index < parameters.length; index += 1) {
     const parameter = parameters[index] ?? '';
     const value = (given as Readonly<Record<string, unknown>>)[parameter];
-    const text = encode(`${call}: ${parameter}`, value);
+    const text = spellResult(value, encode(`${call}: ${parameter}`, value));
     if (text === undefined) continue;
     values[values.length] = parameter;
     values[values.length] = text;
@@ -378,7 +379,7 @@ function resume(slot: number, id: unknown, node: unknown, value: unknown): Promi
     throw new TypeErrorConstructor(
       'cloud.resume: the second argument must be the id of a wait node.',
     );
-  const text = encode('cloud.resume: the value', value) ?? 'null';
+  const text = spellResult(value, encode('cloud.resume: the value', value)) ?? 'null';
   return sendRequest(slot, 'resume', texts(run[0], run[1], node, text), readNothing);
 }
 

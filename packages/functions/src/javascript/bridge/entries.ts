@@ -33,7 +33,7 @@ import { refusalType } from './refusal.ts';
 import { beginCall, replaceSources, reportClock } from './repeatable.ts';
 import { thrownText } from './thrown.ts';
 import { awaitsUpdates } from './updates.ts';
-import { notePassed, spellResult } from './data-objects.ts';
+import { notePassed, spellResult, watchJson } from './data-objects.ts';
 
 export { connectLeaves } from './decode.ts';
 export { abortCancelled } from './hang-up.ts';
@@ -77,6 +77,7 @@ export function connect(
 ): void {
   connectHost({ request, log, settle: settleCall, placeholder, repeatable });
   replaceSources();
+  watchJson();
   enterSlot(slot);
   ownSlot = slot;
   ErrorConstructor.stackTraceLimit = STACK_FRAMES;

@@ -13,7 +13,6 @@ import {
 } from './fetch-blob.ts';
 import { decodeForm, encodeForm, FormData } from './fetch-form.ts';
 import type { Headers } from './fetch-headers.ts';
-import { noteData } from './data-objects.ts';
 
 const { URLSearchParams } = globalThis;
 
@@ -164,7 +163,7 @@ export class Body {
 
   async json(): Promise<unknown> {
     const text = textOfContent(await this.#take());
-    return noteData(JSON.parse(text), text);
+    return JSON.parse(text);
   }
 
   async bytes(): Promise<Uint8Array> {

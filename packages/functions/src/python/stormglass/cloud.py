@@ -7,6 +7,7 @@ import builtins
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any, Callable, NamedTuple, TypeVar
 
+from . import data_objects
 from .errors import CloudError
 
 if TYPE_CHECKING:
@@ -224,7 +225,7 @@ class Cloud:
         self._ask("commit")
 
     def invoke(self, name: str, values: dict[str, Any] | None = None) -> Any:
-        return self._one("invoke", name, {} if values is None else values)
+        return self._one("invoke", name, {} if values is None else values, data_objects.names_of_data(values))
 
     def start(
         self, name: str, values: dict[str, Any] | None = None, *, at: str | datetime | None = None
@@ -232,7 +233,7 @@ class Cloud:
         return self._one("start", name, {} if values is None else values, _given(at=at))
 
     def resume(self, id: str | dict[str, Any], node: str, value: Any = None) -> None:
-        self._ask("resume", id, node, value)
+        self._ask("resume", id, node, value, data_objects.is_data(value))
 
     def cancel(self, id: str | dict[str, Any], *, failed: bool = False) -> None:
         self._ask("cancel", id, {"failed": failed})

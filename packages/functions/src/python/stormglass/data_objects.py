@@ -68,6 +68,12 @@ def is_data(result: Any) -> bool:
     return any(id(one) in _data for one in _with_status(result))
 
 
+def names_of_data(values: Any) -> list[Any]:
+    """The parameters of a callee that get data."""
+    given: dict[Any, Any] = values if _data and isinstance(values, dict) else {}  # pyright: ignore[reportUnknownVariableType]
+    return [name for name, value in given.items() if is_data(value)]
+
+
 def watch_json() -> None:
     """Every HTTP library parses a response with `json.loads`."""
     real = json.loads
@@ -75,7 +81,8 @@ def watch_json() -> None:
     def loads(s: Any, **options: Any) -> Any:
         global _has_status
         value = real(s, **options)
-        if _IN_BOTH in s if isinstance(s, str) else _IN_BOTH.encode() in s:
+        # Any letter of the name may be spelled as an escape.
+        if any((sign if isinstance(s, str) else sign.encode()) in s for sign in (_IN_BOTH, "\\u00")):
             _has_status = True
             note(value)
         return value

@@ -11,6 +11,7 @@ import {
   type Result,
   type Session,
   succeed,
+  textOfPart,
 } from '@stormglass/core';
 import { COMPOSED_LENGTH_MAX } from '../../limits.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -36,7 +37,8 @@ export function itemsOf(
     const detail = `${path} expects a list in ${port}, but got ${shown}.`;
     return fail({ type: 'not-a-list', detail, parameter: port });
   }
-  if (list.length <= FLOW_LIMITS.itemsMax) return succeed(list.map((item) => JSON.stringify(item)));
+  if (list.length <= FLOW_LIMITS.itemsMax)
+    return succeed(list.map((item) => textOfPart(text ?? '', list, item)));
   const detail = `${path} got ${list.length} items, and takes at most ${FLOW_LIMITS.itemsMax}. Pass batches.`;
   return fail({ type: 'value-too-large', detail, parameter: port });
 }
