@@ -46,7 +46,9 @@ test('a wait gets choices and a timeout, a list its key, and the endpoint queues
   await press('New trigger');
   await page.getByRole('menuitem', { name: 'HTTP endpoint' }).click();
   await page.getByLabel('Answer 202 immediately, and queue the run').check();
-  await page.getByLabel('Roll back on a 4xx response').check();
+  await expect(page.getByRole('button', { name: /A 4xx response after a write/u })).toHaveText(
+    'Rolls the write back',
+  );
   await press('Create trigger');
   await press('New API key');
   await press('Create');

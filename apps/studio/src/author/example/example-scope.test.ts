@@ -6,8 +6,9 @@ import type { FormValue } from '../../base/document/form-values.ts';
 import { Drawer } from '../edits/testkit/drawer.ts';
 import { fieldGroupsOf } from './fields.ts';
 import { nodesAddedSince } from './new-cards.ts';
-import { exampleTextsOf, exemplaryRunOf } from './newest-run.ts';
+import { exemplaryRunOf } from './newest-run.ts';
 import { deciderOf } from './passed-by.ts';
+import { exampleTextsOf } from '../../base/run/again/fill-form.ts';
 
 const runOf = (invocation: string, fields?: Partial<InvocationStatus>): InvocationStatus => ({
   invocation,
@@ -28,9 +29,15 @@ test('the example is the newest published run that has not failed, if there is o
 
 test('it lacks what the history has masked or not kept', () => {
   const request = { headers: { authorization: '[masked]' }, body: { id: 7 } };
-  const texts = exampleTextsOf(runOf('a', { arguments: { request: { request } } }));
+  const texts = exampleTextsOf(runOf('a', { dag: 'd', arguments: { request: { request } } }));
   expect(JSON.parse(texts.get('request-request')!)).toEqual({ headers: {}, body: { id: 7 } });
   expect(exampleTextsOf(runOf('a', { arguments: { a: { b: '[not kept]' } } })).size).toBe(0);
+});
+
+test('it names a key only where a caller of the API has', () => {
+  const run = { dag: 'd', arguments: { a: { note: { $ref: 'private' } } } };
+  expect(exampleTextsOf(runOf('a', run)).size).toBe(1);
+  expect(exampleTextsOf(runOf('a', { ...run, trigger: 'hook' })).size).toBe(0);
 });
 
 test('the fields that blocks use are listed without an example', () => {

@@ -5,10 +5,7 @@ import type { DagName } from '@stormglass/core';
 import type { Backend } from '../../base/backend/backend.ts';
 import { listNewestRuns } from '../../base/backend/last-run.ts';
 import type { Texts } from '../../base/document/run-form-store.ts';
-import { isRecord } from '../../base/document/stored-document.ts';
-import { argumentsByNode, keptArguments } from '../../base/run/again/fill-form.ts';
-import { hasMask } from '../../base/run/form/hidden-inputs.ts';
-import { typedTexts } from '../../base/run/form/invocation-form.ts';
+import { exampleTextsOf } from '../../base/run/again/fill-form.ts';
 
 const RUNS_MAX = 8;
 
@@ -18,18 +15,6 @@ export function exemplaryRunOf(newestFirst: readonly InvocationStatus[]) {
   const published = runs.filter(({ isDraft }) => isDraft !== true);
   return published.find(({ status }) => status !== 'failed') ?? published[0] ?? runs[0];
 }
-
-/** Leaves out what the history has masked, since *Run* would send the mask in place of the value. */
-function withoutMasks(members: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  return Object.fromEntries(
-    Object.entries(members)
-      .map(([name, value]) => [name, isRecord(value) ? withoutMasks(value) : value] as const)
-      .filter(([, value]) => !hasMask(JSON.stringify(value))),
-  );
-}
-
-export const exampleTextsOf = (run: InvocationStatus): Texts =>
-  typedTexts(argumentsByNode(withoutMasks(keptArguments(run) ?? {})));
 
 /** Empty if the DAG has not run, or the history has not kept the input. */
 export async function textsOfNewestRun(backend: Backend, dag: DagName): Promise<Texts> {

@@ -4,7 +4,6 @@ import type { FunctionName, Parameter } from '@stormglass/core';
 import { nowOf, useBackend } from '../../base/backend/backend.ts';
 import { functionForm, type Texts } from '../../base/document/run-form-store.ts';
 import { keptArguments } from '../../base/run/again/fill-form.ts';
-import { maskWarning } from '../../base/run/form/hidden-inputs.ts';
 import { RunAgain } from '../../base/run/again/RunAgain.tsx';
 import { anomaliesOf, inputText } from '../../base/text/run-texts.ts';
 import { statusWords } from '../../base/text/status-words.ts';
@@ -112,7 +111,6 @@ export function InputsPane({ name, place, ports: declared, state, errors }: Inpu
       {ports.length === 0 && <p className={styles['quiet']}>{name} has no parameters.</p>}
       {ports.map(({ name: parameter, required }) => {
         const beginning = inputs.truncated.get(parameter);
-        const warning = maskWarning(texts.get(parameter) ?? '');
         const fixed = defaults.has(parameter) ? typedText(defaults.get(parameter)) : undefined;
         return (
           <InputField
@@ -124,7 +122,6 @@ export function InputsPane({ name, place, ports: declared, state, errors }: Inpu
             error={errors.get(parameter)}
             onChange={(text) => state.type(parameter, text)}
           >
-            {warning !== undefined && <p className={styles['warning']}>{warning}</p>}
             {beginning !== undefined && run !== undefined && <Truncated beginning={beginning} />}
           </InputField>
         );

@@ -1,5 +1,5 @@
 /** The inputs of one node: what a run gave it, what was typed over that, and the arguments to send. Pure. */
-import type { InvocationStatus, NodeRun } from '@stormglass/contract';
+import type { NodeRun } from '@stormglass/contract';
 import {
   type DagEdge,
   hasDefault,
@@ -10,7 +10,8 @@ import {
   takenEdges,
 } from '@stormglass/core';
 import type { Texts } from '../../base/document/run-form-store.ts';
-import { NOT_KEPT } from '../../base/run/form/hidden-inputs.ts';
+import { reusableArguments } from '../../base/run/again/fill-form.ts';
+import { reusableData } from '../../base/run/form/hidden-inputs.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { editorText, inputError } from '../inputs/input-text.ts';
 import type { Place } from './place.ts';
@@ -32,11 +33,11 @@ const entriesOf = (value: unknown): ReadonlyMap<string, unknown> =>
  * has no trace; the trace has all, but only the beginning of long ones.
  */
 export function inputsOfRun(
-  record: Pick<InvocationStatus, 'dag' | 'arguments' | 'lacksArguments'>,
+  record: Parameters<typeof reusableArguments>[0],
   node: NodeId,
   ran: Pick<NodeRun, 'arguments'> | undefined,
 ): RunInputs {
-  const request = entriesOf(record.arguments);
+  const request = entriesOf(reusableArguments(record));
   // The request has nothing for a nested call.
   const given =
     record.dag === undefined && !node.includes('/') ? request : entriesOf(request.get(node));
@@ -45,11 +46,10 @@ export function inputsOfRun(
   for (const [name, text] of Object.entries(ran?.arguments ?? {})) {
     if (texts.has(name)) continue;
     const parsed = parseJsonText(text);
-    if (parsed.ok) texts.set(name, editorText(parsed.value));
-    else truncated.set(name, text);
+    const value = parsed.ok ? reusableData(parsed.value) : undefined;
+    if (value !== undefined) texts.set(name, editorText(value));
+    else if (!parsed.ok) truncated.set(name, text);
   }
-  if (record.lacksArguments !== false)
-    for (const [name, text] of texts) if (text === NOT_KEPT) texts.delete(name);
   return { texts, truncated };
 }
 
@@ -68,7 +68,8 @@ export function inputsAlong(
     const edge = { ...line, when: undefined };
     const taken = takenEdges([edge], { status: 'returned', value });
     const parsed = parseJsonText((taken.ok ? taken.value.get(edge) : undefined) ?? '');
-    return parsed.ok ? [[parameter, editorText(parsed.value)] as const] : [];
+    const part = parsed.ok ? reusableData(parsed.value) : undefined;
+    return part === undefined ? [] : [[parameter, editorText(part)] as const];
   });
   // The first line into a port counts.
   return new Map(brought.toReversed());

@@ -8,13 +8,11 @@ import { useStore } from 'zustand';
 import { nowOf, useBackend } from '../../../base/backend/backend.ts';
 import { listNewestRuns } from '../../../base/backend/last-run.ts';
 import { useRequest } from '../../../base/backend/queries.ts';
-import { argumentsByNode, keptArguments } from '../../../base/run/again/fill-form.ts';
-import { maskWarning } from '../../../base/run/form/hidden-inputs.ts';
+import { exampleTextsOf, keptArguments } from '../../../base/run/again/fill-form.ts';
 import {
   type ArgumentField,
   readTyped,
   typedHint,
-  typedTexts,
 } from '../../../base/run/form/invocation-form.ts';
 import { runTitleOf } from '../../../base/text/run-label.ts';
 import { timeText } from '../../../base/text/time-text.ts';
@@ -43,14 +41,7 @@ import {
 } from '../../example/request-example.ts';
 import { giveFields, removeFields } from '../../canvas/add-trigger.ts';
 import { LiveField, useTypedText } from '../../panel-parts/LiveField.tsx';
-import {
-  AddButton,
-  Hint,
-  LabelledRow,
-  PanelNotice,
-  Section,
-  Segments,
-} from '../../panel-parts/parts.tsx';
+import { AddButton, Hint, LabelledRow, Section, Segments } from '../../panel-parts/parts.tsx';
 import { focusIn, useAskedRow } from '../../panel-parts/use-asked-row.ts';
 import type { StartExample } from './use-start-example.ts';
 import styles from '../Panel.module.css';
@@ -69,8 +60,8 @@ function FromARun({ dag }: { readonly dag: string }) {
   ).value?.invocations;
   async function take(invocation: InvocationStatus['invocation']) {
     const run = await getInvocation(backend, invocation);
-    const given = run.ok ? keptArguments(run.value) : undefined;
-    if (given !== undefined) addExample(dag, typedTexts(argumentsByNode(given)));
+    if (run.ok && keptArguments(run.value) !== undefined)
+      addExample(dag, exampleTextsOf(run.value));
     else showNote(run.ok ? 'The history did not keep the input of that run.' : run.problem.detail);
   }
   if (runs === undefined || runs.length === 0) return null;
@@ -238,7 +229,6 @@ export function Examples({ example, route, hasNoCaller = false }: ExamplesProps)
   }
   useAskedRow('new-example', addOne);
   useAskedRow('example', enter);
-  const mask = maskWarning([...form.texts.values()].join(' '));
   return (
     <Section title="Example" note="stays in this browser" action={<FromARun dag={dag.name} />}>
       {!isEmpty && (
@@ -295,7 +285,6 @@ export function Examples({ example, route, hasNoCaller = false }: ExamplesProps)
           <PortField key={field.id} example={example} field={field} />
         ))}
       </div>
-      {mask !== undefined && <PanelNotice asks>{mask}</PanelNotice>}
       {isEmpty && <Hint>A run of this DAG needs no input.</Hint>}
       {mayTakeFields && (
         <AddButton onPress={() => void giveFields(backend, route).then(enter)}>

@@ -10,8 +10,7 @@ import { useRequest } from '../../backend/queries.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogWindow } from '../../ui/DialogWindow.tsx';
 import { Notice } from '../../ui/Notice.tsx';
-import { argumentsByNode, fillForm, keptArguments } from './fill-form.ts';
-import { maskWarning } from '../form/hidden-inputs.ts';
+import { argumentsByNode, fillForm, keptArguments, reusableArguments } from './fill-form.ts';
 import { documentStore } from '../../document/document-store.ts';
 import { offeredCommands } from '../../ui/commands.ts';
 import { Repeats } from './Repeats.tsx';
@@ -33,12 +32,9 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
   const [refusal, setRefusal] = useState<string>();
   const [isStarting, setStarting] = useState(false);
   const given = run && keptArguments(run);
-  const warning = maskWarning(JSON.stringify(given ?? {}));
+  const isWhole = !run || JSON.stringify(reusableArguments(run)) === JSON.stringify(given);
   // In the editor of the run's DAG the new run brings the draft.
-  const pressRun =
-    warning === undefined &&
-    run?.dag === documentStore.getState().name &&
-    offeredCommands().get('run');
+  const pressRun = run?.dag === documentStore.getState().name && offeredCommands().get('run');
 
   async function start(of: InvocationStatus, args: Readonly<Record<string, unknown>>) {
     const { kind, name } = subjectOf(of);
@@ -78,10 +74,14 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
           <Button onPress={onClose}>Cancel</Button>
           {run !== undefined && given !== undefined && (
             <>
-              <Button onPress={() => edit(run)}>Edit first</Button>
-              <Button variant="primary" isPending={isStarting} onPress={() => start(run, given)}>
-                Start run
+              <Button {...(!isWhole && { variant: 'primary' })} onPress={() => edit(run)}>
+                Edit first
               </Button>
+              {isWhole && (
+                <Button variant="primary" isPending={isStarting} onPress={() => start(run, given)}>
+                  Start run
+                </Button>
+              )}
             </>
           )}
         </>
@@ -105,7 +105,12 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
         {run !== undefined && given === undefined && (
           <Notice tone="warning">The history did not keep the inputs of this run.</Notice>
         )}
-        {warning !== undefined && <Notice tone="warning">{warning}</Notice>}
+        {given !== undefined && !isWhole && (
+          <Notice tone="warning">
+            A part of this input cannot be sent again, because the history has masked it, or because
+            it would read a key. Edit first, and fill it in.
+          </Notice>
+        )}
         {failure !== undefined && <Notice tone="danger">{failure}</Notice>}
       </div>
     </DialogWindow>

@@ -1,25 +1,27 @@
 /** Recognises what the history puts in the place of secrets, credentials and bodies that it must not keep. */
 import type { InvocationStatus } from '@stormglass/contract';
+import { hasMask } from '@stormglass/core';
+import { isRecord } from '../../document/stored-document.ts';
 
 /** The JSON text of an argument of an endpoint with `keepBodies: false`. It is never sent as an input. */
-export const NOT_KEPT = '"[not kept]"';
-
-const MASK = /\[(?:masked|secret [^\]\s]+)\]/u;
+const NOT_KEPT = '"[not kept]"';
 
 /** A stored run may have only the text. */
 export const lacksArguments = (run: Pick<InvocationStatus, 'arguments' | 'lacksArguments'>) =>
   run.lacksArguments ?? JSON.stringify(run.arguments ?? {}).includes(NOT_KEPT);
 
-export const hasMask = (json: string): boolean => MASK.test(json);
-
-/** Whether a value of a trace, which has no field for that, may be left out or masked in any part. */
-export const hasHiddenPart = (json: string): boolean => json.includes(NOT_KEPT) || hasMask(json);
-
-/** A warning if the text has a mask, which a repeated request would send in place of the real value. */
-export function maskWarning(text: string): string | undefined {
-  const [mask] = MASK.exec(text) ?? [];
-  return (
-    mask &&
-    `The history masked part of this input. ${mask} is sent as it is, unless you replace it.`
-  );
+/**
+ * A recorded value without its masked parts, since a run would get the mask in their place. `undefined` if
+ * nothing is left.
+ */
+export function withoutMasks(value: unknown): unknown {
+  if (!isRecord(value)) return hasMask(JSON.stringify(value ?? null)) ? undefined : value;
+  const members = Object.entries(value).map(([name, one]) => [name, withoutMasks(one)] as const);
+  return Object.fromEntries(members.filter(([name, one]) => one !== undefined && !hasMask(name)));
 }
+
+/**
+ * Like {@link withoutMasks}, for a value that a function has got. Sent as `{"$ref": …}`, it would read a key.
+ */
+export const reusableData = (value: unknown): unknown =>
+  isRecord(value) && Object.keys(value).join() === '$ref' ? undefined : withoutMasks(value);

@@ -1,7 +1,7 @@
 /** A run's arguments as the texts of the form's fields. Pure. */
 import type { NodeRun } from '@stormglass/contract';
-import { type NodeId, parseJsonText } from '@stormglass/core';
-import { hasHiddenPart } from './hidden-inputs.ts';
+import { hasMask, type NodeId, parseJsonText } from '@stormglass/core';
+import { reusableData } from './hidden-inputs.ts';
 import { type ArgumentField, typedText } from './invocation-form.ts';
 
 /**
@@ -15,9 +15,11 @@ export function textsOfRun(
   return new Map(
     fields.flatMap(({ id, node, parameter, defaultText }): readonly [string, string][] => {
       const args = new Map(Object.entries(nodes.get(node)?.arguments ?? {})).get(parameter);
-      if (args === undefined || defaultText !== undefined || hasHiddenPart(args)) return [];
+      if (args === undefined || defaultText !== undefined || hasMask(args)) return [];
       const parsed = parseJsonText(args);
-      return parsed.ok ? [[id, typedText(parsed.value)]] : [];
+      return parsed.ok && reusableData(parsed.value) !== undefined
+        ? [[id, typedText(parsed.value)]]
+        : [];
     }),
   );
 }
