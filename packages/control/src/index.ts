@@ -260,3 +260,5 @@ export { Replays } from './replay/replays.ts';
 export type { Past, PastState } from './replay/past.ts';
 export { codeDigestOf } from './replay/code-digest.ts';
 export { textOfBody } from './replay/replayed-requests.ts';
+export { shownRun } from './protocol/shown-records.ts';
+export { argumentsText } from './runs/invocation-record.ts';

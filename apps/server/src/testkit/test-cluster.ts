@@ -36,6 +36,7 @@ import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
 import { warmUp } from '../adapters/worker/warm-up.ts';
 import { UseTotals } from '@stormglass/node';
 import { writtenPrefixesOf } from '@stormglass/functions/writes';
+import { recordCipherOf } from '../adapters/cluster/record-cipher.ts';
 
 // As a real worker does. Otherwise a process's first call compiles the host within its own time limit, which
 // in a space is two seconds.
@@ -164,10 +165,12 @@ export async function startTestCluster({
   const eras = await Eras.load(ownStore, incarnation, startedAtMs);
   await eras.begin(startedAtMs);
   const signer = await SessionTokenSigner.open(ownStore, eras);
+  const cipher = recordCipherOf(signer.placeholderKey);
   const roles = await startMemoryRoles({
     ...{ ports, transport, nodeStore, incarnation, queueMs, workers, firstWorker, tuning },
     ...inIsolates(ports, signer.placeholderKey),
     codecOf: storedCodec,
+    cipherOf: () => cipher,
     wrap: isDistant ? distant : undefined,
     onStoreFailure: (_storage, cause) => {
       throw cause;

@@ -30,7 +30,11 @@ import {
 import type { FastifyInstance } from 'fastify';
 import { onTestFinished, vi } from 'vitest';
 import { type Cluster, WITHOUT_FOLDER } from '../adapters/cluster/cluster.ts';
-import { bootstrapGeneration, readBootstrap } from '../adapters/cluster/bootstrap.ts';
+import {
+  bootstrapGeneration,
+  placeholderKeyIn,
+  readBootstrap,
+} from '../adapters/cluster/bootstrap.ts';
 import { soleController } from '../adapters/cluster/sole-controller.ts';
 import { nodePorts } from '../adapters/cluster/node-ports.ts';
 import { buildApp } from '../startup/compose.ts';
@@ -40,6 +44,7 @@ import { senderTo, TEST_SETTINGS, type TestApp } from './test-app.ts';
 import { testCalls } from './test-calls.ts';
 import { inIsolates, supervisorOf } from './test-cluster.ts';
 import { RefusedRequests } from '../adapters/cluster/refused-requests.ts';
+import { recordCipherOf } from '../adapters/cluster/record-cipher.ts';
 
 const { logger } = TEST_SETTINGS;
 const HOST = '127.0.0.1';
@@ -92,6 +97,7 @@ async function joinCluster(engine: Engine) {
     network: links,
     address: `${HOST}:${links.port}`,
     timekeeper: clock,
+    cipherFor: (bootstrap) => recordCipherOf(placeholderKeyIn(bootstrap)),
     bootstrapGeneration: (store, generation) => {
       clock.continueFrom({ watermarkMs: 0 });
       return bootstrapGeneration(store, generation, { nowMs: Date.now(), watermarkMs: 0 }, logger);

@@ -8,6 +8,7 @@ import {
   type Failure,
   isNestedPath,
   isProblemType,
+  maskCredentials,
   maskSealed,
   type NodeId,
   nodePathOf,
@@ -32,6 +33,7 @@ import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { hasRunFailed, NOT_KEPT, type RunRecord, nominalStartOf } from '../protocol/run-record.ts';
 import { mapGiven } from '../runs/waiting-record.ts';
+import { maskOfArguments } from '../protocol/shown-records.ts';
 
 type DagShape = Pick<Dag, 'nodes' | 'edges'>;
 
@@ -253,18 +255,31 @@ export function pastRunOf(run: RunRecord, events: readonly EventRecord[]): PastR
   };
 }
 
-/** @param change opens or masks the credentials that the history has sealed */
-export const withCredentials = (past: PastRun, change: (text: string) => string): PastRun => ({
+/** For a retry of the published code. */
+export const withCredentials = (past: PastRun, unseal: (text: string) => string): PastRun => ({
   ...past,
-  arguments: change(past.arguments),
-  given: past.given && mapGiven(past.given, change),
-  requestLog: past.requestLog && change(past.requestLog),
-  keyedRequests:
-    past.keyedRequests &&
-    (change === maskSealed
-      ? maskKeyedRequests(past.keyedRequests, change, true)
-      : change(past.keyedRequests)),
+  arguments: unseal(past.arguments),
+  given: past.given && mapGiven(past.given, unseal),
+  requestLog: past.requestLog && unseal(past.requestLog),
+  keyedRequests: past.keyedRequests && unseal(past.keyedRequests),
 });
+
+/**
+ * For any other run that takes values from an earlier one.
+ * @param isByNode whether its arguments are by node
+ */
+export function withoutCredentials(past: PastRun, isByNode = past.kind === 'dag'): PastRun {
+  const mask = maskOfArguments(past.arguments, isByNode);
+  const hide = (text: string): string => mask.inText(maskCredentials(text));
+  return {
+    ...past,
+    arguments: mask.inJson(maskCredentials(past.arguments, { isByNode })),
+    outcomes: mapGiven(past.outcomes, hide),
+    given: past.given && mapGiven(past.given, hide),
+    requestLog: past.requestLog && maskCredentials(past.requestLog),
+    keyedRequests: past.keyedRequests && maskKeyedRequests(past.keyedRequests, maskSealed, true),
+  };
+}
 
 const notKept = (node: NodeId | undefined, what: string): Failure => ({
   type: 'result-not-kept',

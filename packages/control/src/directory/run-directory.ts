@@ -1,6 +1,6 @@
 /**
  * Finds, lists, pins and traces runs, whether they are in the invocation service, on another machine, or
- * in the history.
+ * in the history. Only `findPast` returns credentials, for a retry.
  */
 import type { EventRecord, RunMarks, TraceSummary, RunTotal } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -25,7 +25,14 @@ import {
 import type { PastRun } from '../protocol/run-topics.ts';
 import { mapInSlices } from '../service/map-in-slices.ts';
 import type { Catalog } from '../catalog/catalog.ts';
-import { type Dag, type Failure, type InvocationId, oneAtATime } from '@stormglass/core';
+import {
+  type Dag,
+  type Failure,
+  type InvocationId,
+  MASKED,
+  mayHaveCredential,
+  oneAtATime,
+} from '@stormglass/core';
 import { sleep } from '../service/repeat.ts';
 import {
   EMPTY_REQUEST_LOG,
@@ -53,6 +60,7 @@ import { candidatesAmong, newestOfEachProgram, SuspendedSearch } from './unfinis
 import { SendingDryRuns } from './sending-dry-runs.ts';
 import { Settlements } from './settlements.ts';
 import { Supersessions } from './supersessions.ts';
+import { maskOfArguments, shownEvent, shownRun } from '../protocol/shown-records.ts';
 
 const EARLY_PIN_PREFIX = RECORDS.earlyPins.prefix;
 
@@ -106,7 +114,7 @@ export class RunDirectory {
     } = invocations.accepted;
     const whileKnown = {
       history,
-      isInUse: async (id: InvocationId) => (await find(id)) !== undefined,
+      isInUse: async (id: InvocationId) => (await this.#findRecord(id)) !== undefined,
     };
     this.#dismissals = side.open(RECORDS.dismissed, FLAG);
     this.#dismissals.retain(whileKnown);
@@ -116,7 +124,10 @@ export class RunDirectory {
     const findRecord = (id: InvocationId) => this.#findRecord(id);
     this.supersessions = new Supersessions({ cluster, invocations, findRecord }, whileKnown);
     const { supersessions } = this;
-    this.settlements = new Settlements({ cluster, invocations, supersessions }, whileKnown);
+    this.settlements = new Settlements(
+      { cluster, invocations, supersessions, findRecord },
+      whileKnown,
+    );
     this.retryRequests = new RetryRequests(cluster.ports, side, whileKnown);
     this.groups = new RunGroups({
       supersessions,
@@ -243,12 +254,13 @@ export class RunDirectory {
     }
     pages.push(await running());
     const byId = new Map(pages.flat().map((run) => [run.id, run]));
-    return [...byId.values()].toSorted(newestFirst).toReversed();
+    return [...byId.values()].toSorted(newestFirst).toReversed().map(shownRun);
   }
 
   /** All runs that the history may lack: those that have not ended, and the ended ones in memory. */
   async unrecorded(): Promise<readonly RunRecord[]> {
-    return [...(await this.inProgress([])), ...(await this.#inMemory({ targets: [] }, Infinity))];
+    const unfinished = await this.inProgress([]);
+    return [...unfinished, ...(await this.#inMemory({ targets: [] }, Infinity)).map(shownRun)];
   }
 
   /**
@@ -282,12 +294,17 @@ export class RunDirectory {
     if (!isNoteId(id)) return;
     const { scope } = this.#deps.invocations;
     for (const pauseMs of DELIVERY_PAUSES_MS) {
-      if ((await this.find(id)) !== undefined) return;
+      if ((await this.#findRecord(id)) !== undefined) return;
       await sleep(scope, pauseMs);
     }
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {
+    const run = await this.#findStored(id);
+    return run && shownRun(run);
+  }
+
+  async #findStored(id: InvocationId): Promise<RunRecord | undefined> {
     const run = await this.#findRecord(id);
     return run && this.#withSettlement(this.#withEarlyPin(run));
   }
@@ -422,7 +439,7 @@ export class RunDirectory {
     if (all.length === 0 && reached > recorded.reached)
       return this.list({ ...asked, before: reached }, limit);
     const page = all.slice(0, limit);
-    const runs = await Promise.all(page.map((run) => this.#withSettlement(run)));
+    const runs = await Promise.all(page.map((run) => this.#withSettlement(shownRun(run))));
     return { runs, reached: all.length > limit ? (runs.at(-1)?.ordinal ?? 0) : reached };
   }
 
@@ -573,6 +590,20 @@ export class RunDirectory {
 
   /** The run's trace, with the JSON text of its events in pieces. */
   async trace(run: RunRecord, withKeys: boolean): Promise<TraceText<readonly string[]>> {
+    const { turns } = this.#deps;
+    const trace = await this.#storedTrace(run, withKeys);
+    const stored = run.arguments.includes(MASKED) ? await this.#findRecord(run.id) : undefined;
+    const mask = maskOfArguments(stored?.arguments ?? '', run.program.kind === 'dag');
+    const before: TraceText['before'] = trace.before && JSON.parse(shownEvent(trace.before, mask));
+    const mayChange = (text: string): boolean => mayHaveCredential(text) || mask.mayBeIn(text);
+    const shown = { ...trace, ...(before && { before }) };
+    if (!(await mapInSlices(turns, trace.events, mayChange)).includes(true)) return shown;
+    const events: readonly object[] = JSON.parse(trace.events.join(''));
+    const texts = await mapInSlices(turns, events, (event) => shownEvent(event, mask));
+    return { ...shown, events: ['[', texts.join(), ']'] };
+  }
+
+  async #storedTrace(run: RunRecord, withKeys: boolean): Promise<TraceText<readonly string[]>> {
     const trace = await this.#recordedTrace(run, withKeys);
     return { ...trace, events: eventsAfterMoves(trace.events, run.moves) };
   }
@@ -598,7 +629,7 @@ export class RunDirectory {
   async findPast(id: InvocationId): Promise<PastRun | null> {
     // Check the table, because only a record from the history says whether the run was accepted.
     const isAccepted = this.#deps.invocations.accepted.table.get(id) !== undefined;
-    const run = await this.find(id);
+    const run = await this.#findStored(id);
     if (run === undefined) return null;
     const { retries } = this.#deps.invocations.accepted.store;
     const [newest] = run.retriedBy === undefined ? [] : await retries.familyFrom(run.retriedBy);
@@ -622,14 +653,16 @@ export class RunDirectory {
   }
 
   async #eventsOf(run: RunRecord): Promise<readonly EventRecord[]> {
-    return JSON.parse((await this.trace(run, false)).events.join(''));
+    return JSON.parse((await this.#storedTrace(run, false)).events.join(''));
   }
 
   async #pastOf(run: RunRecord, depth = 0): Promise<PastRun> {
     const past = pastRunOf(run, await this.#eventsOf(run));
     const { retryOf } = run.related ?? {};
     const before =
-      retryOf === undefined || depth >= RETRIES_READ_MAX ? undefined : await this.find(retryOf);
+      retryOf === undefined || depth >= RETRIES_READ_MAX
+        ? undefined
+        : await this.#findStored(retryOf);
     return before === undefined
       ? past
       : withCommittedBefore(past, await this.#pastOf(before, depth + 1));

@@ -1,10 +1,15 @@
 /**
- * Settles entries of *To do* when any run commits the response to the same request: the same host,
+ * Settles entries of *To do* when a run later commits the response to the same request: the same host,
  * idempotency key and content (docs/internals/runs.md#concerns). A concern loses that case, and a failed run
  * whose open requests are all answered counts as superseded.
  */
 import { type InvocationId, oneAtATime, tagOfText } from '@stormglass/core';
-import { answeredIn, ignoreRefusal, type InvocationAnswer } from '@stormglass/runtime';
+import {
+  ANSWER_TTL_MS,
+  answeredIn,
+  ignoreRefusal,
+  type InvocationAnswer,
+} from '@stormglass/runtime';
 import { LRUCache } from 'lru-cache';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { OpenRequests } from '../protocol/accepted-records.ts';
@@ -14,11 +19,18 @@ import type { InvocationService } from '../runs/invocation-service.ts';
 import type { Retention, RunSideRecords } from '../runs/run-side-records.ts';
 import { RECORDS } from '../tables/all-tables.ts';
 import type { Supersessions } from './supersessions.ts';
+import type { RunRecord } from '../protocol/run-record.ts';
 
 interface SettlementsDependencies {
   readonly cluster: ControlCluster;
   readonly invocations: InvocationService;
   readonly supersessions: Supersessions;
+  readonly findRecord: (id: InvocationId) => Promise<RunRecord | undefined>;
+}
+
+interface Answer extends Pick<RequestsOfRun, 'id' | 'work'> {
+  /** When the controller heard of its commit, in milliseconds since 1970. */
+  readonly atMs: number;
 }
 
 /** The answers to remember, since a run that got none for the same request may end later. */
@@ -28,7 +40,7 @@ export class Settlements {
   readonly #deps: SettlementsDependencies;
   readonly #open: RunSideRecords<OpenRequests>;
   readonly #inTurn = oneAtATime();
-  readonly #recent = new LRUCache<string, Pick<RequestsOfRun, 'id' | 'work'>>({ max: RECENT_MAX });
+  readonly #recent = new LRUCache<string, Answer>({ max: RECENT_MAX });
   /** By the id of a request, the runs that may have an entry for it. Loaded at the first need. */
   #waiting: Map<string, Set<InvocationId>> | undefined;
 
@@ -59,7 +71,8 @@ export class Settlements {
 
   /** Call on the controller. */
   take({ id, work, isAccepted, answered, open }: RequestsOfRun): void {
-    for (const request of answered) this.#recent.set(request, { id, work });
+    const atMs = this.#deps.cluster.ports.nowMs();
+    for (const request of answered) this.#recent.set(request, { id, work, atMs });
     this.#later(async () => {
       const waiting = await this.#loadWaiting();
       const runs = new Set(answered.flatMap((request) => [...(waiting.get(request) ?? [])]));
@@ -95,15 +108,20 @@ export class Settlements {
     const { cluster, invocations, supersessions } = this.#deps;
     const { concerns } = invocations.accepted;
     const [own = [], open] = await Promise.all([concerns.records.get(id), this.#open.get(id)]);
+    const cases = own.flatMap((one) => (one.type === 'repeated-request' ? one.cases : []));
+    const isAnswered = [...cases, ...(open?.ids ?? [])].some((one) => this.#recent.has(one));
+    const nowMs = cluster.ports.nowMs();
+    const { startedAtMs = nowMs } =
+      (isAnswered ? await this.#deps.findRecord(id) : undefined) ?? {};
+    // An earlier response may belong to other work, because services forget their keys.
+    const sinceMs = Math.max(startedAtMs, nowMs - ANSWER_TTL_MS);
     const answerTo = (request: string, work?: string): InvocationId | undefined => {
       const by = this.#recent.get(request);
-      if (by !== undefined && by.id !== id && by.work === (work ?? by.work)) return by.id;
+      if (by && by.id !== id && by.atMs >= sinceMs && by.work === (work ?? by.work)) return by.id;
       this.#waiting?.set(request, (this.#waiting.get(request) ?? new Set<string>()).add(id));
       return undefined;
     };
-    const settled = own
-      .flatMap((concern) => (concern.type === 'repeated-request' ? concern.cases : []))
-      .filter((request) => answerTo(request) !== undefined);
+    const settled = cases.filter((request) => answerTo(request) !== undefined);
     if (settled.length > 0) await concerns.add(id, [], settled);
     if (open === undefined) return;
     const answers = open.ids.map((request) => answerTo(request, open.work));

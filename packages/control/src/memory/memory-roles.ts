@@ -11,7 +11,7 @@ type RolesOptions = Parameters<typeof createServerRoles>[0];
 
 export interface MemoryRolesOptions
   extends
-    Pick<RolesOptions, 'codecOf' | 'queueMs' | 'onStoreFailure' | 'tuning'>,
+    Pick<RolesOptions, 'codecOf' | 'cipherOf' | 'queueMs' | 'onStoreFailure' | 'tuning'>,
     Omit<MemoryWorkersOptions, 'client' | 'storages'> {
   readonly nodeStore: Store;
   /** Default 1. With none, invocations wait at the scheduler until a worker is added. */

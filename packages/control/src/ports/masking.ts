@@ -45,6 +45,14 @@ export interface RunMasking {
   readonly seal: (text: string, parameter?: string) => string;
   /** Like `seal`, also for the credentials that the run has met under other names. */
   readonly sealIn: (id: InvocationId, json: string) => string;
+  /** Like `sealIn`, for any text. `unseal` restores each of its characters. */
+  readonly sealTextIn: (id: InvocationId, text: string) => string;
+  /** Like `seal`, also where one argument has the credential of another. */
+  readonly sealArguments: (args: ArgumentMap) => ArgumentMap;
+  /** A result, encrypted for the caller who has started its run. `undefined` if the record shows it whole. */
+  readonly sealResult: (id: InvocationId, json: string, caller: string) => string | undefined;
+  /** `undefined` for any other caller. */
+  readonly unsealResult: (sealed: string, caller: string) => string | undefined;
   /** Like `seal`, for text that is a credential as a whole. */
   readonly sealCredential: (value: string) => string;
   readonly unseal: (sealed: string) => string;

@@ -247,6 +247,10 @@ export const acceptedInvocation = z.object({
    */
   times: z.object({ queuedMs: z.number().optional(), workedMs: z.number().optional() }).optional(),
   answer: z.preprocess(migrateSavedAnswer, storedAnswer).optional(),
+  /** Identifies who has started the run through the API. */
+  caller: z.string().optional(),
+  /** Saved with an answer that is masked: the whole result, encrypted for `caller`. */
+  sealedResult: z.string().optional(),
   /**
    * Saved with the answer: how many resume values arrived early and were never used, and the path of the
    * first.

@@ -8,6 +8,7 @@ import { LRUCache } from 'lru-cache';
 import type { Concern } from './accepted-records.ts';
 import type { Program } from './program.ts';
 import { isTrial, type RunRecord } from './run-record.ts';
+import { shownRun } from './shown-records.ts';
 
 export interface Group {
   readonly id: string;
@@ -115,7 +116,7 @@ function failedMemberOf(run: RunRecord): Member {
     limit,
     trigger,
     parameter,
-  }: Partial<Failure> = JSON.parse(run.output.join('') || '{}');
+  }: Partial<Failure> = JSON.parse(shownRun(run).output.join('') || '{}');
   const thrown = type === 'function-failed' && error?.message ? error : undefined;
   const name = thrown?.name === undefined || thrown.name === 'Error' ? '' : `${thrown.name}: `;
   const whole = thrown === undefined ? detail : name + thrown.message;

@@ -92,6 +92,8 @@ export interface RunRecord {
   readonly onlySink?: string | undefined;
   /** JSON text in pieces. Large values are pieces of their own, because joining copies them. */
   readonly output: readonly string[];
+  /** If `output` is masked and the run was accepted: the whole of it, encrypted for the run's caller. */
+  readonly sealedResult?: string | undefined;
   readonly session: string;
   /** These five fields are not stored in the record. */
   readonly concerns?: readonly Concern[] | undefined;
@@ -125,6 +127,7 @@ const DELIVERY_KEY_WORD = KEY_SOURCE_WORD + 1;
 const AWAITED_WORD = DELIVERY_KEY_WORD + 1;
 const API_KEY_WORD = AWAITED_WORD + 1;
 const SEED_WORD = API_KEY_WORD + 1;
+const SEALED_RESULT_WORD = SEED_WORD + 1;
 
 /** The optional words of the stored form, which most runs omit. */
 function optionalText({
@@ -139,6 +142,7 @@ function optionalText({
   nominalStartMs,
   wasAwaited,
   seed,
+  sealedResult,
 }: RunRecord): string {
   const moved = moves && encodeURIComponent(JSON.stringify(moves));
   const tail = [
@@ -151,6 +155,7 @@ function optionalText({
     wasAwaited === undefined ? undefined : Number(wasAwaited),
     related?.apiKey && encodeURIComponent(related.apiKey.toWellFormed()),
     seed && encodeURIComponent(seed),
+    sealedResult,
   ];
   const last = tail.slice(0, tail.findLastIndex((word) => word !== undefined) + 1);
   const times =
@@ -274,6 +279,7 @@ export function parseRuns(text: string): readonly RunRecord[] {
       ...(word(NOMINAL_START_WORD) !== '' && { nominalStartMs: Number(word(NOMINAL_START_WORD)) }),
       ...(word(AWAITED_WORD) !== '' && { wasAwaited: word(AWAITED_WORD) === '1' }),
       ...(word(SEED_WORD) !== '' && { seed: decodeURIComponent(word(SEED_WORD)) }),
+      ...(word(SEALED_RESULT_WORD) !== '' && { sealedResult: word(SEALED_RESULT_WORD) }),
       ...(dryRun === '1' && { isDryRun: true }),
       ...(sent !== undefined && { draft: { sent, details } }),
       program,
@@ -297,6 +303,7 @@ export const SEARCHED_ARGUMENTS_LENGTH_MAX = 8_000;
 export const listed = (run: RunRecord): RunRecord => ({
   ...run,
   ...(run.draft && { draft: { sent: '', details: '' } }),
+  ...(run.sealedResult !== undefined && { sealedResult: undefined }),
   session: '',
   arguments: beginningOf([run.arguments], SEARCHED_ARGUMENTS_LENGTH_MAX),
   output:

@@ -35,6 +35,7 @@ import { checkRecord, FAULTS, Recording } from './recording.ts';
 import { type Code, ReplayedCode } from './replayed-code.ts';
 import { ReplayedReads } from './replayed-reads.ts';
 import { ReplayedRequests } from './replayed-requests.ts';
+import { withoutCredentials } from '../directory/rerun.ts';
 
 /** Replays mostly wait for each other's messages, so a few at a time keep the workers busy. */
 const CONCURRENCY = 4;
@@ -164,7 +165,8 @@ export class Replays {
         "The history has not kept the seed of the run's UUIDs and random numbers.",
       );
     const { retryOf } = run.related ?? {};
-    const earlier = retryOf === undefined ? undefined : (await runs.findPast(retryOf))?.given;
+    const past = retryOf === undefined ? null : await runs.findPast(retryOf);
+    const earlier = past && withoutCredentials(past).given;
     const inherited = [...(earlier ?? [])].filter(
       ([path, { status }]) => status !== 'waiting' && !recording.waits.has(path),
     );

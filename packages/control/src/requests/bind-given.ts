@@ -4,6 +4,7 @@
 import type { Rerun } from '@stormglass/contract';
 import {
   allLevels,
+  asData,
   type ConsistencyLevel,
   type Dag,
   fail,
@@ -30,7 +31,7 @@ import { NOUNS } from '../catalog/catalog.ts';
 import { idOf } from '../catalog/definitions.ts';
 import { checkMovedItems } from '../directory/moved-items.ts';
 import { dagOfFunction, dagOfTarget, fitRetry } from '../runs/renamed-nodes.ts';
-import { givenOfRerun, mocked, withCredentials } from '../directory/rerun.ts';
+import { givenOfRerun, mocked, withCredentials, withoutCredentials } from '../directory/rerun.ts';
 import { forgottenRetry, NO_CONTROLLER } from '../directory/retries.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import { hasRunFailed, keySourceOf } from '../protocol/run-record.ts';
@@ -188,7 +189,7 @@ function unusedArgumentsOf(
 
 /** Merges the earlier run's arguments with the request's. The request's arguments take precedence. */
 function argumentsOf(
-  { arguments: text }: PastRun,
+  { arguments: text, trigger }: PastRun,
   sent: unknown,
   dag: Dag,
   given: GivenOutcomes,
@@ -205,7 +206,8 @@ function argumentsOf(
         const detail = `The history did not keep ${parameter} of ${node}. Add it to "arguments".`;
         return fail({ type: 'result-not-kept', node, parameter, detail });
       }
-      own.set(parameter, isReference(value) ? value : textOf(value));
+      const json = trigger === undefined ? textOf(value) : asData(textOf(value));
+      own.set(parameter, isReference(value) ? value : json);
     }
     merged.set(node, own);
   }
@@ -395,8 +397,11 @@ function bindEarlier(
   const isInFamily = joinsFamily(request);
   // Only a retry of the published code gets credentials back, so that no draft can read a past password.
   const isTrusted = isInFamily && brought === undefined;
-  const change = isTrusted ? context.invocations.masking.unseal : maskSealed;
-  const past = sealed && { ...withCredentials(sealed, change), id: sealed.id };
+  const opened = (one: PastRun): PastRun =>
+    isTrusted
+      ? withCredentials(one, context.invocations.masking.unseal)
+      : withoutCredentials(one, true);
+  const past = sealed && { ...opened(sealed), id: sealed.id };
   const retried = isRetryBy(rerun) ? past : undefined;
   if (isInFamily && retried?.related?.retryOf !== undefined && !hasRunFailed(retried))
     return succeed({ newest: retried.id });
@@ -416,7 +421,10 @@ function bindEarlier(
   const args =
     earlier === undefined ? succeed(sent) : argumentsOf(earlier, sent, dag, given, mayHaveStandIns);
   if (!args.ok) return args;
-  const masked = past && request.isDryRun !== true && checkMasks(args.value, given, isTrusted);
+  // Once the arguments are parsed, a caller's own text may look like a value that could not be decrypted.
+  const isOpen = isTrusted && maskSealed(past?.arguments ?? '') === past?.arguments;
+  const masked =
+    past && request.isDryRun !== true && checkMasks(isOpen ? {} : args.value, given, isTrusted);
   if (masked) return fail(masked);
   const consistency = allLevels.find((level) => level === past?.consistency);
   return succeed({

@@ -3,15 +3,7 @@
  * recorded responses of an earlier run. Only the controller accepts such a request.
  */
 import type { HoldOptions } from '@stormglass/contract';
-import {
-  fail,
-  hasMask,
-  maskSealed,
-  movedPath,
-  type Result,
-  segmentIdOf,
-  succeed,
-} from '@stormglass/core';
+import { fail, hasMask, movedPath, type Result, segmentIdOf, succeed } from '@stormglass/core';
 import {
   type FetchOutcome,
   type Hold,
@@ -26,7 +18,7 @@ import type { BoundRequest } from '../runs/bound-request.ts';
 import { shown } from '../service/json-values.ts';
 import type { RequestServices } from './request-services.ts';
 import { keySourceOf, nominalStartOf } from '../protocol/run-record.ts';
-import { withCredentials } from '../directory/rerun.ts';
+import { withoutCredentials } from '../directory/rerun.ts';
 
 /** The traces and the archived responses of earlier runs, which only a server keeps. */
 export interface PastTraces {
@@ -139,7 +131,7 @@ export async function bindHold(
     ...request,
     ...(traced && keysOf(request, traced, options)),
     // Set only with `send`, because only the request that is really sent goes through the repeat guard.
-    keyedRequests: past ? withCredentials(past, maskSealed).keyedRequests : undefined,
+    keyedRequests: past ? withoutCredentials(past).keyedRequests : undefined,
     hold: { mocks, recorded: await recordedIn(traces, family), send },
   });
 }

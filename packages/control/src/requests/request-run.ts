@@ -44,6 +44,8 @@ export interface RunCaller extends Pick<SubmitOptions, 'onClose' | 'onRun'> {
   /** The caller wants an answer as soon as the request is accepted. */
   readonly isAsync?: boolean;
   readonly actor?: string | undefined;
+  /** Identifies the caller, who alone gets the credentials in the result of an accepted run. */
+  readonly id?: string | undefined;
   readonly traceparent?: string | undefined;
   /** Needed for a dry run. */
   readonly traces?: PastTraces | undefined;
@@ -56,8 +58,11 @@ const FITTINGS_MAX = 3;
 const hasGiven = ({ options }: RunBody): boolean =>
   (options.mockResults ?? options.rerun) !== undefined;
 
-const inTrace = (request: BoundRequest, { traceparent }: RunCaller): BoundRequest =>
-  traceparent === undefined ? request : { ...request, traceparent };
+const ofCaller = (request: BoundRequest, { id, traceparent }: RunCaller): BoundRequest => ({
+  ...request,
+  caller: id,
+  ...(traceparent !== undefined && { traceparent }),
+});
 
 function submit(
   { invocations }: RequestServices,
@@ -66,8 +71,7 @@ function submit(
   id?: string,
 ): Promise<Requested> {
   const { identity, isAsync = false, onClose, onRun } = caller;
-  const request =
-    bound.ok && caller.traceparent !== undefined ? succeed(inTrace(bound.value, caller)) : bound;
+  const request = bound.ok ? succeed(ofCaller(bound.value, caller)) : bound;
   return invocations.submit(request, identity, isAsync, { id, onClose, onRun });
 }
 
@@ -81,7 +85,7 @@ function retry(
   const { identity, isAsync = false, actor } = caller;
   return retries.retry({
     newest,
-    bound: bound && inTrace(bound, caller),
+    bound: bound && ofCaller(bound, caller),
     identity,
     isAsync,
     actor,

@@ -235,7 +235,7 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   async saveIntent(id: InvocationId, record: ResponseRecord): Promise<Failure | undefined> {
     const { store, isDurable, masking, inherited, onBug } = this.#deps;
     const seal = (one: ResponseRecord): ResponseRecord =>
-      changeTexts(one, masking.seal, masking.sealCredential);
+      changeTexts(one, (text) => masking.sealTextIn(id, text), masking.sealCredential);
     const key = `${PREFIX}${id}/${record.key}`;
     const own = isDurable(id) ? [{ key, bytes: this.#codec.encode(seal(record)) }] : [];
     const entries = [...own, ...(inherited?.entriesOf(id, record, seal) ?? [])];

@@ -12,6 +12,7 @@ import {
   orUndefined,
   replaceCredential,
   replacePlaceholders,
+  SCHEME,
   utf8BytesOf,
 } from '@stormglass/core';
 import { type FetchRequest, isConnectionHeader } from '@stormglass/runtime';
@@ -25,8 +26,6 @@ const RECORDED_HEAD_BYTES_MAX = 8 * 1024;
  * Masking runs before truncation, on twice as much text, so that truncation cannot leave part of a secret.
  */
 const SEEN_LENGTH_MAX = 2 * RECORDED_BODY_BYTES_MAX;
-
-const SCHEME = /^(?:basic|bearer|token|bot|digest) +/iu;
 
 type Masks = Pick<RunMasking, 'inText' | 'dropsBodies'>;
 

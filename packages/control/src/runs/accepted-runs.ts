@@ -44,6 +44,7 @@ import {
   forClient,
   recordOf,
   type RequestContext,
+  sealedResultOf,
   segmentRequestOf,
   valuesOf,
   withFreshSession,
@@ -570,7 +571,8 @@ export class AcceptedRuns {
         )
           this.#deps.inherited?.clear(related.deliveryKey);
         const wasAwaited = request?.isOfEndpoint ? this.withWaitingCaller.has(id) : undefined;
-        const started = { ...recordOf(masking, before), related, times, wasAwaited };
+        const sealedResult = sealedResultOf(masking, before.saved, answer);
+        const started = { ...recordOf(masking, before), related, times, wasAwaited, sealedResult };
         const record = this.#records.end(started, answer, first !== undefined);
         this.#leaveSegment(before);
         if (waiting !== undefined) this.programs.sweepLater();

@@ -25,7 +25,13 @@ import type { WaitingRun } from '../protocol/accepted-records.ts';
 import { startedAtMsOf } from '../protocol/invocation-id.ts';
 import type { InvocationTarget } from '../protocol/program.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
-import { type Arrival, type InvocationRecord, mapArguments, runOf } from './invocation-record.ts';
+import {
+  type Arrival,
+  type InvocationRecord,
+  mapArguments,
+  outputOf,
+  runOf,
+} from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';
 import { type Run, segmentIdOfRun, segmentOf, sharesDeliveryKey } from './run.ts';
 import { changeName, shownName } from './run-names.ts';
@@ -65,6 +71,8 @@ export interface BoundRequest extends Omit<
   readonly name?: string | undefined;
   /** The name of the trigger that starts the run. */
   readonly trigger?: string | undefined;
+  /** Identifies who has asked for the run through the API, and so may get its result later. */
+  readonly caller?: string | undefined;
   /** Warnings about the request, for the run's log. */
   readonly warnings?: readonly string[] | undefined;
   readonly note?: InvocationRecord['note'];
@@ -113,7 +121,7 @@ export const withFreshSession = <T extends Pick<InvocationRequest, 'depth'>>(req
 
 /** @param bound has placeholders in its arguments already */
 export function savedOf(
-  { seal, sealCredential }: RunMasking,
+  { seal, sealArguments, sealCredential }: RunMasking,
   bound: BoundRequest,
   { id, startedAtMs, ordinal, program, seed }: Arrival,
   identity: RequestIdentity,
@@ -126,11 +134,12 @@ export function savedOf(
     note,
     related,
     draft,
+    caller,
     fittedTo: _fittedTo,
     ...rest
   } = bound;
   const { usesUpKey: _usesUpKey, startAtMs: _startAtMs, nominalStartMs, ...options } = rest;
-  const sealed = mapArguments(options.arguments, seal);
+  const sealed = sealArguments(options.arguments);
   const given = options.given && mapGiven(options.given, seal);
   const requestLog = options.requestLog && seal(options.requestLog);
   const request = {
@@ -155,6 +164,7 @@ export function savedOf(
     note,
     related,
     draft,
+    ...(caller !== undefined && { caller }),
     isDryRun: options.isDryRun,
     request,
   };
@@ -200,6 +210,7 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     nominalStartMs: saved.nominalStartMs,
     seed: saved.seed && masking.unseal(saved.seed),
     keptSeed: masking.dropsBodies(saved.id) ? undefined : saved.seed,
+    sealedResult: saved.sealedResult,
     // A run that ended before a restart counts as traced, so that its trace reports the events as lost.
     traced: request?.trace ?? true,
     answer: undefined,
@@ -210,6 +221,16 @@ export function recordOf(masking: RunMasking, run: Run): InvocationRecord {
     invoked: waiting?.invoked,
     times: saved.times,
   };
+}
+
+/** The result for the caller of an accepted run, if the run's record masks a part of it. */
+export function sealedResultOf(
+  masking: RunMasking,
+  { id, caller }: Run['saved'],
+  answer: InvocationAnswer,
+): string | undefined {
+  if (caller === undefined || answer.failure !== undefined) return undefined;
+  return masking.sealResult(id, outputOf(answer).output.join(''), caller);
 }
 
 /** @param program the definitions that the run keeps, if it is pinned */

@@ -34,12 +34,7 @@ import { needsNobody } from '../protocol/run-groups.ts';
 import { type Handling, START_HANDLER } from '../protocol/run-topics.ts';
 import { repeat, type Scope } from '../service/repeat.ts';
 import { type BoundRequest, changeArguments, savedOf, valuesOf } from './bound-request.ts';
-import {
-  argumentsText,
-  failedAnswer,
-  mapArguments,
-  mayHaveSucceeded,
-} from './invocation-record.ts';
+import { argumentsText, failedAnswer, mayHaveSucceeded } from './invocation-record.ts';
 import type { RunCatalog } from './kept-programs.ts';
 import { NEW_SEGMENT, type Run, segmentIdOfRun, segmentOf } from './run.ts';
 import type { RunLimits } from './run-limits.ts';
@@ -210,7 +205,7 @@ export class FailureHandlers {
     const handling = this.#handlingOf(request, answer, unrecorded);
     if (handling === undefined) return undefined;
     const { id } = catalog.programOf(request.target, request.definitions);
-    const slot = this.#slotOf(id, mapArguments(request.arguments, masking.seal), answer);
+    const slot = this.#slotOf(id, masking.sealArguments(request.arguments), answer);
     const attempt = async (): Promise<true | undefined> => {
       const controller = cluster.machines.controller();
       if (this.#accepted.isLeading) {

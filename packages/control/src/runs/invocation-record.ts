@@ -45,6 +45,7 @@ export interface InvocationRecord {
   readonly seed?: string | undefined;
   /** The encrypted seed, for the history. */
   readonly keptSeed?: string | undefined;
+  readonly sealedResult?: RunRecord['sealedResult'];
   readonly traced: boolean;
   /** Characters of JSON text that arguments and answer hold. */
   readonly weight: number;
@@ -298,6 +299,7 @@ export function runOf(
     outputField,
     output,
     ...(onlySink !== undefined && { onlySink }),
+    ...(record.sealedResult !== undefined && { sealedResult: record.sealedResult }),
     session: answer?.sessionToken ?? '',
     retry: answer === undefined ? record.retry : undefined,
     heldBy: record.heldBy,

@@ -53,7 +53,6 @@ import {
   type Arrival,
   failedAnswer,
   type InvocationRecord,
-  mapArguments,
   type RunOrigin,
 } from './invocation-record.ts';
 import { lineOf, NEW_SEGMENT, originOfRun, type Run, segmentOf } from './run.ts';
@@ -463,7 +462,7 @@ export class InvocationService {
       const refusal = this.#refusalOf(bound.value, { isAccepted, mayWait }, options);
       if (refusal !== undefined) return this.#counted(bound.value, options, fail(refusal));
       const request = withRunName(catalog, changeArguments(bound.value, masking.withPlaceholders));
-      const sealed = limited && mapArguments(request.arguments, masking.seal);
+      const sealed = limited && masking.sealArguments(request.arguments);
       // A run with `savedWith` has no caller who could retry, so it waits instead of being refused.
       const tooMany =
         sealed &&

@@ -22,7 +22,7 @@ import {
 } from '../protocol/accepted-records.ts';
 import { parseProgram } from '../protocol/program.ts';
 import { RECORDS } from '../tables/all-tables.ts';
-import { recordOf, suspendedRecordOf } from './bound-request.ts';
+import { recordOf, sealedResultOf, suspendedRecordOf } from './bound-request.ts';
 import { userKeyOf } from './kept-programs.ts';
 import { nameKeysOf } from './name-index.ts';
 import { RetryLinks } from './retry-links.ts';
@@ -134,7 +134,8 @@ export class RunStore {
           outdated,
         );
       // If refused, retry without the large values, so that the record fits into the reserve of a full disk.
-      return save({ ...ended, arguments: args, forRetry: write.forRetry }).catch(
+      const sealedResult = sealedResultOf(this.#masking, saved, write.answer);
+      return save({ ...ended, sealedResult, arguments: args, forRetry: write.forRetry }).catch(
         (error: unknown) => ignoreRefusal(error) ?? save(ended),
       );
     }

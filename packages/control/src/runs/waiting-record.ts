@@ -2,7 +2,13 @@
  * Converts the stored record of a waiting run into its progress between segments, and into what users see.
  */
 import { type EndedWait, type OpenWait, PREVIEW_LENGTH_MAX } from '@stormglass/contract';
-import { type Failure, Mask, maskSealed, PLACEHOLDER_TAG_LENGTH } from '@stormglass/core';
+import {
+  type Failure,
+  Mask,
+  maskSealed,
+  PLACEHOLDER_TAG_LENGTH,
+  withoutSealedMarks,
+} from '@stormglass/core';
 import {
   type ArgumentMap,
   endOfWait,
@@ -157,5 +163,5 @@ export function sealedValue(value: string, { withPlaceholders, seal }: RunMaskin
   const masked = withPlaceholders(new Map([['', new Map([['', { value }]])]]))
     .get('')
     ?.get('');
-  return seal(masked !== undefined && 'value' in masked ? masked.value : value);
+  return seal(withoutSealedMarks(masked !== undefined && 'value' in masked ? masked.value : value));
 }

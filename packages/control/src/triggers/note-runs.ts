@@ -418,7 +418,7 @@ export class NoteRuns {
       : `the trigger ${this.#byId.get(note.trigger)?.name ?? note.trigger}`;
   }
 
-  #planOfStart({ name, values, by, order, sentAtMs, atMs }: StartNote): Plan {
+  #planOfStart({ name, values, by, order, sentAtMs, atMs, lacksValues }: StartNote): Plan {
     const { catalog, cluster } = this.#deps;
     const found = this.#startedBy(name);
     const dag = found !== undefined && 'nodes' in found ? found : undefined;
@@ -430,6 +430,10 @@ export class NoteRuns {
       consistency: catalog.levelOf(target),
       note: { by, order, sentAtMs },
     };
+    if (lacksValues === true) {
+      const detail = 'Its arguments were encrypted with another SECRETS_KEY. Start it again.';
+      return { origin, bound: fail({ type: 'secret-not-found', detail }) };
+    }
     const bound = bindValues(catalog, target, values);
     if (!bound.ok || atMs === undefined || atMs <= cluster.ports.nowMs()) return { origin, bound };
     return { origin, bound: { ...bound, value: { ...bound.value, startAtMs: atMs } } };

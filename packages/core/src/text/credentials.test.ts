@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { maskCredentials } from './credentials.ts';
+import { maskCredentials, replaceCredentials, replaceSealed, sealedMarkOf } from './credentials.ts';
 
 const quoted = (text: string): string => JSON.stringify({ body: text });
 
@@ -11,14 +11,42 @@ test.each([
   'user%5Bpassword%5D=§&name=ann',
   '--a\r\nContent-Disposition: form-data; name="passwd"\r\n\r\n§\r\n--a--',
   "got { clientSecret: '§' } and <Password>§</Password>",
-])('%j is masked, however often it is quoted', (text) => {
+  '{"credentials":{"user":"§","keys":["§",{"id":"§"}]},"id":"a","password":{"old":"§"}}',
+  '{"tokens":["§"],"apiKeys":["§"],"passwordRepeat":"§","password_again":"§","homepageToken":"§"}',
+  '[{"name":"password","value":"§"},{"value":"§","key":"token"},{"name":"city","value":"a"}]',
+  '{"headers":{"Stripe-Key":"§","accept":"a"},"key":"a","more":{"headers":[["session","§"]]}}',
+  'Error: wrong password: §\nAuthorization: Basic §\nCookie: §\nuser: ann',
+  "{ pin: §, user: 'ann' }",
+  `{"file":"${'a'.repeat(2 ** 20)}","password":"§"}`,
+])('text %# is masked, however often it is quoted', (text) => {
   const [sent, shown] = ['s3-cr3t', '[masked]'].map((value) => text.replaceAll('§', value));
   for (const quote of [String, quoted, (one: string) => quoted(quoted(one))])
-    expect(maskCredentials(quote(sent))).toBe(quote(shown));
+    for (const given of [sent, shown]) expect(maskCredentials(quote(given))).toBe(quote(shown));
 });
 
 test('ordinary fields and the names of secrets stay', () => {
   const text =
-    '{"key":"a","author":"b","nextPageToken":"c","max_tokens":5,"fields":["password","email"],"token":"[secret T]"}';
+    '{"key":"a","author":"b","nextPageToken":"c","max_tokens":5,"fields":["password","email"],"token":"[secret T]",' +
+    '"usage":{"tokens":{"input":4096}},"passwordChangedAt":"2020","pass":2,"shipping":"b","inside":"c"}';
   expect(maskCredentials(text)).toBe(text);
+});
+
+test('a number is masked as a string, and is a number again when it is unsealed', () => {
+  const text = '{"pin":4711,"n":4712,"otp":[123456, 654321],"cvv":"123"}';
+  const shown = '{"pin":"[masked]","n":4712,"otp":["[masked]", "[masked]"],"cvv":"[masked]"}';
+  const values: string[] = [];
+  const seal = (value: string) => sealedMarkOf(String(values.push(value) - 1).padStart(38, '0'));
+  for (const quote of [String, quoted, (one: string) => quoted(quoted(one))]) {
+    const sealed = quoted(replaceCredentials(quote(text), seal));
+    expect([maskCredentials(quote(text)), maskCredentials(sealed)]).toEqual([
+      quote(shown),
+      quoted(quote(shown)),
+    ]);
+    expect(replaceSealed(sealed, (at) => values[Number(at)]!)).toBe(quoted(quote(text)));
+  }
+});
+
+test('the id of a node is no name of a credential', () => {
+  const text = '{"resetPassword":{"user":"ann","password":"a"}}';
+  expect(maskCredentials(text, { isByNode: true })).toBe(text.replace('"a"', '"[masked]"'));
 });

@@ -92,7 +92,7 @@ function plainNeedleOf(text: string): string {
 }
 
 /** The index after the string that begins at `start`, or -1 if the text ends first. */
-function endOfString(json: string, start: number): number {
+export function endOfString(json: string, start: number): number {
   for (let at = json.indexOf('"', start + 1); at !== -1; at = json.indexOf('"', at + 1)) {
     let backslashes = 0;
     while (json[at - 1 - backslashes] === '\\') backslashes += 1;

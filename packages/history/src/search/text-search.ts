@@ -5,7 +5,13 @@
 import { stripVTControlCharacters } from 'node:util';
 import { argumentsLine, inputFieldsOf } from '@stormglass/contract';
 import { foldText } from '@stormglass/core';
-import { type Boundaries, maskLinks, type RunFilter, type RunRecord } from '@stormglass/control';
+import {
+  type Boundaries,
+  maskLinks,
+  type RunFilter,
+  type RunRecord,
+  shownRun,
+} from '@stormglass/control';
 
 /** Pages show any white space as one blank, and JSON means the same with spaces around its punctuation. */
 const comparable = (text: string): string =>
@@ -96,13 +102,13 @@ export class TextSearch {
 
   isInArguments(run: RunRecord): boolean {
     if (!this.mayBeIn(run.arguments)) return false;
-    return spellingsOfArguments(this.#visible(run.arguments), run).some(this.#isIn);
+    return spellingsOfArguments(this.#visible(shownRun(run).arguments), run).some(this.#isIn);
   }
 
-  isInOutput({ output, outputField }: RunRecord): boolean {
-    const json = this.#visible(output.join(''));
-    if (!this.mayBeIn(json)) return false;
-    return outputField === 'error'
+  isInOutput(run: RunRecord): boolean {
+    if (!this.mayBeIn(run.output.join(''))) return false;
+    const json = this.#visible(shownRun(run).output.join(''));
+    return run.outputField === 'error'
       ? sentencesOfProblem(json).some(this.#isIn)
       : spellingsOf(json).some(this.#isIn);
   }

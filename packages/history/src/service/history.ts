@@ -13,7 +13,7 @@ import {
   periodOfInvocation,
   type RunRecord,
 } from '@stormglass/control';
-import type { Capsule, InvocationId, Key } from '@stormglass/core';
+import { type Capsule, type InvocationId, type Key, maskCredentials } from '@stormglass/core';
 import { type Store, StoreRefusal } from '@stormglass/runtime';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { BlockSender } from './block-sender.ts';
@@ -275,12 +275,18 @@ export class RunHistory implements HistoryPort {
 
   /** The JSON text of a `RecordedRequest`, if it was kept. */
   request(id: InvocationId, name: string): Promise<string | undefined> {
-    return this.pastValue(NO_KEY, `${id} sent ${name}`);
+    return this.#shownValue(`${id} sent ${name}`);
   }
 
   /** The JSON text of a `RecordedResponse`, if it was kept. */
   response(id: InvocationId, request: string): Promise<string | undefined> {
-    return this.pastValue(NO_KEY, `${id} ${Number(request)}`);
+    return this.#shownValue(`${id} ${Number(request)}`);
+  }
+
+  /** A stored record may have credentials as they came. */
+  async #shownValue(name: string): Promise<string | undefined> {
+    const text = await this.pastValue(NO_KEY, name);
+    return text && maskCredentials(text);
   }
 
   /** Copies all that was added before this call, and nothing later; `undefined` if nothing is recorded. */

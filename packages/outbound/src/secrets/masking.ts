@@ -13,16 +13,15 @@ import {
 } from '@stormglass/contract';
 import { mapArguments, type RunMasking, type Unrecorded } from '@stormglass/control';
 import {
+  CREDENTIALS_PER_RUN_MAX,
   credentialsIn,
   type Failure,
   type InvocationId,
-  isCredentialName,
   isDistinct,
   markOfSecret,
   Mask,
   maskCredentials,
   type Masked,
-  MASKED,
   maskFailure,
   maskSealed,
   mayHaveCredential,
@@ -32,8 +31,10 @@ import {
   replaceSealed,
   sealedMarkOf,
   segmentOfId,
+  spelledCredentials,
   spellingsOf,
   tracesOf,
+  withoutSealedMarks,
 } from '@stormglass/core';
 import {
   type ArgumentMap,
@@ -50,7 +51,7 @@ interface OfRun {
   /** The credentials that the run has met. They are sealed under any other name too. */
   readonly credentials: ReadonlySet<string>;
   readonly sealing: Mask;
-  /** Masks those with quotes or backslashes, whose spelling depends on their place. */
+  /** Masks those that cannot be sealed. */
   readonly mask: Mask;
   readonly bodies: boolean;
 }
@@ -72,13 +73,9 @@ const LATE_EVENTS_MS = 30_000;
 const FORMER_VALUES_MAX = 64;
 /** A caller chooses both its credentials and its body. Beyond this much searching, the body is left out. */
 const SEARCHED_LENGTH_MAX = 2 ** 26;
-/** A shorter value may occur by chance, so it is masked only under its name. */
-const LEARNED_LENGTH_MIN = 6;
-const LEARNED_LENGTH_MAX = 4_096;
-const LEARNED_MAX = 32;
 /** A response may arrive after its run has ended, and nothing would then end its entry. */
 const RUNS_MAX = 50_000;
-const NEEDS_ESCAPE = /["\\\p{Cc}]/u;
+const CONTROL_CHARACTER = /\p{Cc}/u;
 const JSON_FIELDS = new Set(['arguments', 'result', 'preview']);
 const TEXT_FIELDS = new Set([
   'text',
@@ -102,6 +99,13 @@ const maskOf = (masked: readonly Masked[]): Mask | undefined =>
 const isLeftOut = ({ bodies, mask, sealing }: OfRun, json: string): boolean =>
   bodies || json.length * (mask.size + sealing.size) > SEARCHED_LENGTH_MAX;
 
+const credentialsOf = (args: ArgumentMap): readonly string[] =>
+  [...args.values()].flatMap((parameters) =>
+    [...parameters].flatMap(([name, one]) =>
+      'value' in one ? credentialsIn(one.value, { name }) : [],
+    ),
+  );
+
 /** The text of an entry whose events have these texts in place of their own. */
 function joinedText(
   { at, kind, invocation = '' }: LogEntry,
@@ -118,19 +122,13 @@ function joinedText(
   return line.head;
 }
 
-/** Applies `change`, which searches by names, to the value of a parameter. */
-function underName(name: string, json: string, change: (text: string) => string): string {
-  const prefix = '"password":';
-  return isCredentialName(name) ? change(prefix + json).slice(prefix.length) : change(json);
-}
-
 /** How the fields of one event are changed. */
 interface Changes {
   /** These cannot be undone. */
   readonly masks: readonly Mask[];
   readonly bodies: boolean;
   readonly seal: (json: string) => string;
-  readonly hideJson: (json: string) => string;
+  readonly hideJson: (json: string, name: string) => string;
   readonly hideText: (text: string) => string;
 }
 
@@ -140,7 +138,7 @@ function maskField(value: string, field: string, name: string, changes: Changes)
   // A retry must not continue with masked values.
   if (field === 'given' || field === 'requestLog')
     return masks.length > 0 || bodies ? '' : seal(value);
-  if (JSON_FIELDS.has(field)) return underName(name, value, hideJson);
+  if (JSON_FIELDS.has(field)) return hideJson(value, field === 'arguments' ? name : '');
   if (field !== 'keyedRequests') return TEXT_FIELDS.has(field) ? hideText(value) : value;
   const hide = (whole: string): string =>
     masks.reduce((text, mask) => mask.inText(text, true), whole);
@@ -212,39 +210,32 @@ export class Masking implements RunMasking {
 
   /** Like {@link beginRun}, for the credentials among the run's arguments. */
   noteArguments(id: InvocationId, args: ArgumentMap): void {
-    for (const parameters of args.values())
-      for (const [name, one] of parameters)
-        if ('value' in one)
-          this.noteText(id, isCredentialName(name) ? `"password":${one.value}` : one.value);
+    this.#learn(id, credentialsOf(args));
   }
 
   noteText(segment: InvocationId, text: string): void {
+    if (!mayHaveCredential(text)) return;
     const sealed: string[] = [];
     replaceSealed(text, (one) => String(sealed.push(this.unseal(sealedMarkOf(one)))));
-    if (sealed.length === 0 && !mayHaveCredential(text)) return;
-    const id = segmentOfId(segment).run;
-    const known = this.#runs.get(id)?.credentials;
-    const found = [...sealed, ...credentialsIn(text)]
-      .flatMap((value) => [value, /^[\w-]+=([^;]+)/u.exec(value)?.[1] ?? ''])
-      .filter(({ length }) => length >= LEARNED_LENGTH_MIN && length <= LEARNED_LENGTH_MAX)
-      .filter(
-        (value) => !NEEDS_ESCAPE.test(value) && !/^[a-z]{0,11}$/u.test(value) && !known?.has(value),
-      )
-      .slice(0, Math.max(0, LEARNED_MAX - (known?.size ?? 0)));
-    if (found.length > 0) this.#add(id, found);
+    const ofSealed = credentialsIn(JSON.stringify(sealed), { name: 'password' });
+    this.#learn(segmentOfId(segment).run, [...ofSealed, ...credentialsIn(text)]);
+  }
+
+  #learn(id: InvocationId, values: readonly string[]): void {
+    const known = this.#runs.get(id)?.credentials ?? new Set();
+    const found = [...new Set(values).difference(known)];
+    const room = CREDENTIALS_PER_RUN_MAX - known.size;
+    if (found.length > 0 && room > 0) this.#add(id, found.slice(0, room));
   }
 
   #add(id: InvocationId, added: readonly string[], bodies?: boolean): void {
     const before = this.#runs.get(id);
     const credentials = new Set([...(before?.credentials ?? []), ...added]);
-    const isSealed = (one: string): boolean => this.#canSeal() && !NEEDS_ESCAPE.test(one);
-    const maskOfAll = (isWanted: boolean, markOf: (text: string) => string): Mask =>
-      new Mask(
-        [...credentials]
-          .filter((one) => isSealed(one) === isWanted)
-          .flatMap((one) => spellingsOf(one).map((text) => [text, markOf(text)] as const)),
-      );
-    const [sealing, mask] = [maskOfAll(true, this.#markOf), maskOfAll(false, () => MASKED)];
+    const { sealed = [], masked = [] } = Object.groupBy(credentials, (one) =>
+      this.#canSeal() && !CONTROL_CHARACTER.test(one) ? 'sealed' : 'masked',
+    );
+    const sealing = new Mask(spelledCredentials(sealed, this.#markOf));
+    const mask = new Mask(spelledCredentials(masked));
     this.#runs.set(id, { credentials, sealing, mask, bodies: bodies ?? before?.bodies ?? false });
     if (this.#runs.size > RUNS_MAX) this.#runs.delete(this.#runs.keys().next().value ?? '');
   }
@@ -288,7 +279,7 @@ export class Masking implements RunMasking {
     const changes: Changes = {
       ...{ masks, bodies },
       seal: (json) => this.#sealIn(run, json),
-      hideJson: (json) => this.#hideJson(run, json),
+      hideJson: (json, name) => this.#hideJson(run, json, name),
       hideText: (text) => this.#hideText(run, text),
     };
     const entries = entriesOf(entry);
@@ -310,13 +301,10 @@ export class Masking implements RunMasking {
   inArguments(id: InvocationId, args: ArgumentMap): ArgumentMap {
     const run = this.#runs.get(id);
     const masks = this.#masksOf(run);
-    const change = (json: string): string =>
-      this.#sealIn(
-        run,
-        masks.reduce((text, mask) => mask.inJson(text), json),
-      );
+    const hide = (json: string): string =>
+      masks.reduce((text, mask) => mask.inJson(text), withoutSealedMarks(json));
     return mapArguments(args, (json, name) =>
-      run !== undefined && isLeftOut(run, json) ? NOT_KEPT : underName(name, json, change),
+      run !== undefined && isLeftOut(run, json) ? NOT_KEPT : this.#sealIn(run, hide(json), name),
     );
   }
 
@@ -350,23 +338,48 @@ export class Masking implements RunMasking {
   }
 
   sealIn(id: InvocationId, json: string): string {
-    return this.#sealIn(this.#runs.get(id), this.seal(json));
+    return this.#sealIn(this.#runs.get(segmentOfId(id).run), this.seal(withoutSealedMarks(json)));
   }
 
-  #hideJson(run: OfRun | undefined, json: string): string {
+  sealTextIn(id: InvocationId, text: string): string {
+    const sealed = this.seal(text);
+    return this.#runs.get(segmentOfId(id).run)?.sealing.inText(sealed) ?? sealed;
+  }
+
+  readonly sealArguments = (args: ArgumentMap): ArgumentMap => {
+    const values = this.#canSeal() ? credentialsOf(args).slice(0, CREDENTIALS_PER_RUN_MAX) : [];
+    const sealing = new Mask(spelledCredentials(values, this.#markOf));
+    return mapArguments(args, (json, name) => {
+      const sealed = this.seal(withoutSealedMarks(json), name);
+      return json.length * sealing.size > SEARCHED_LENGTH_MAX ? sealed : sealing.inJson(sealed);
+    });
+  };
+
+  sealResult(id: InvocationId, json: string, caller: string): string | undefined {
+    const run = this.#runs.get(id);
+    if (!this.#canSeal() || (run === undefined && !mayHaveCredential(json))) return undefined;
+    const whole = this.#current().recorded?.inJson(json) ?? json;
+    const isShown = !(run && isLeftOut(run, json)) && this.#hideJson(run, json) === whole;
+    return isShown ? undefined : this.#secrets.sealer?.encryptText(`${caller}\n${whole}`);
+  }
+
+  unsealResult(sealed: string, caller: string): string | undefined {
+    const text = this.#secrets.sealer?.decryptText(sealed);
+    return text?.startsWith(`${caller}\n`) === true ? text.slice(caller.length + 1) : undefined;
+  }
+
+  #hideJson(run: OfRun | undefined, json: string, name?: string): string {
     const masked = this.#masksOf(run).reduce((text, mask) => mask.inJson(text), json);
-    return maskCredentials(run?.sealing.inJson(masked) ?? masked);
+    return maskCredentials(run?.sealing.inJson(masked) ?? masked, { name });
   }
 
   #hideText(run: OfRun | undefined, whole: string): string {
     const masked = this.#masksOf(run).reduce((text, mask) => mask.inText(text, true), whole);
-    return maskCredentials(
-      run === undefined ? masked : maskSealed(run.sealing.inText(masked, true)),
-    );
+    return maskCredentials(run?.sealing.inText(masked, true) ?? masked);
   }
 
-  #sealIn(run: OfRun | undefined, json: string): string {
-    const sealed = replaceCredentials(json, this.#markOf);
+  #sealIn(run: OfRun | undefined, json: string, name?: string): string {
+    const sealed = replaceCredentials(json, this.#markOf, { name });
     return run?.sealing.inJson(sealed) ?? sealed;
   }
 
@@ -383,10 +396,8 @@ export class Masking implements RunMasking {
   }
 
   /** For text that is saved, and that a function needs whole after a restart. {@link unseal} undoes it. */
-  readonly seal = (text: string, parameter = ''): string =>
-    underName(parameter, this.#current().seal?.inText(text) ?? text, (one) =>
-      replaceCredentials(one, this.#markOf),
-    );
+  readonly seal = (text: string, name?: string): string =>
+    replaceCredentials(this.#current().seal?.inText(text) ?? text, this.#markOf, { name });
 
   readonly sealCredential = (value: string): string =>
     replaceCredential(this.#current().seal?.inText(value) ?? value, this.#markOf);

@@ -96,10 +96,10 @@ export class Secrets {
     this.#table = new Table(cluster, TABLES.secrets);
     this.#cipher = cipher;
     this.#space = cluster.space;
-    this.sealer = new Sealer(() => {
-      const own = `${cluster.signer.placeholderKey} ${this.#space}`;
-      return cipher.givenKey === undefined ? [own] : [`${own} ${cipher.givenKey}`, own];
-    });
+    this.sealer = new Sealer(() => [
+      `${cluster.signer.placeholderKey} ${this.#space}`,
+      cipher.givenKey,
+    ]);
     this.placeholderOf = (name) =>
       signedPlaceholders(cluster.signer.placeholderKey)(this.#space, name);
   }

@@ -24,10 +24,11 @@ import type { HolderOf } from '../storage/replicas/place-replicas.ts';
 import type { StorageNode } from '../storage/storage-node.ts';
 import { LocalNodes } from '../storage/writes/local-nodes.ts';
 import type { MachineOptions } from './machine.ts';
-import { createStorageNode } from './server-roles.ts';
+import { createStorageNode, type ServerRolesOptions } from './server-roles.ts';
 
 interface HeldNodesOptions {
   readonly machine: MachineOptions;
+  readonly cipherOf?: ServerRolesOptions['cipherOf'];
   readonly self: MachineId;
   readonly ports: Ports;
   readonly ring: HashRing;
@@ -181,16 +182,19 @@ export class HeldNodes {
       backlogBytes: (to) => ports.transport.backlogBytes?.(to) ?? 0,
       isLossless: ports.transport.isLossless,
     };
-    const node = createStorageNode(machine, {
-      ...machine.tuning,
-      id,
-      incarnation: term,
-      ports: { ...ports, transport },
-      store,
-      ring,
-      holderOf: this.#options.holderOf,
-      localNodes: this.#localNodes,
-    });
+    const node = createStorageNode(
+      { ...machine, cipherOf: this.#options.cipherOf },
+      {
+        ...machine.tuning,
+        id,
+        incarnation: term,
+        ports: { ...ports, transport },
+        store,
+        ring,
+        holderOf: this.#options.holderOf,
+        localNodes: this.#localNodes,
+      },
+    );
     const held: Held = { node, store, term, status: 'open' };
     const { address } = node;
     this.#held.set(address, held);

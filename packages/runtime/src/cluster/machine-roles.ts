@@ -47,6 +47,7 @@ import { MachineCompaction } from './machine-compaction.ts';
 import type { Bootstrap, MachineOptions, ReadyMachine } from './machine.ts';
 import { startStorageFromScratch } from './server-roles.ts';
 import { TimeSharing } from './time-sharing.ts';
+import type { RecordCipher } from '../storage/records/encrypted-records.ts';
 
 interface MachineRolesOptions {
   readonly machine: MachineOptions;
@@ -106,8 +107,14 @@ export class MachineRoles {
       meter: machine.meter,
       onWritesLost: (detail) => options.onEnd({ reason: 'writes-lost', detail }),
     });
+    let cipher: RecordCipher | undefined;
     this.#nodes = new HeldNodes({
       machine,
+      // Nobody asks for an answer or a start before the generation is bootstrapped.
+      cipherOf: () => {
+        const bootstrap = this.#bootstrap ?? this.#state.founding;
+        return (cipher ??= bootstrap && machine.cipherFor?.(bootstrap));
+      },
       self: self.id,
       ports: this.#ports,
       ring: this.#ring,

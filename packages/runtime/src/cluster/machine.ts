@@ -19,6 +19,7 @@ import type { StorageNodeOptions } from '../storage/node-parts.ts';
 import type { Compactor } from './compaction.ts';
 import type { ServerRolesOptions } from './server-roles.ts';
 import type { Timekeeper } from '../time/timekeeper.ts';
+import type { RecordCipher } from '../storage/records/encrypted-records.ts';
 
 /** The values that the bootstrapping machine of a generation gives to all machines that join it. */
 export interface Bootstrap {
@@ -50,6 +51,8 @@ export interface MachineOptions extends Pick<
   readonly ports: Ports;
   /** Connects a role to `ports.transport`, and disconnects it. */
   readonly roles: { readonly add: (role: Role) => void; readonly remove: (at: Address) => void };
+  /** Makes the cipher of the answers and the starts that storage keeps. */
+  readonly cipherFor?: ((bootstrap: Bootstrap) => RecordCipher) | undefined;
   readonly loans?: LoanControl | undefined;
   /**
    * This machine's Python version. If it has no Python, its Python functions run on workers borrowed from

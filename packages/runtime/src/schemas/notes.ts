@@ -25,6 +25,8 @@ export const startNote = z.object({
   name: z.string(),
   /** The JSON text of each parameter's value. */
   values: z.map(z.string(), z.string()).readonly(),
+  /** True if the values were encrypted with a key that is gone. The run then fails. */
+  lacksValues: z.boolean().optional(),
   by: z.string(),
   order,
   sentAtMs,

@@ -7,7 +7,13 @@ import type { Logger } from 'pino';
 import * as z from 'zod';
 import { latestWatermark, watermarkEntry } from '../../data/time-watermark.ts';
 import { ERA_PREFIX, Eras } from './eras.ts';
-import { SECRET_KEY, SECRET_REPLACED, SessionTokenSigner } from './session-token-signer.ts';
+import {
+  placeholderKeyOf,
+  SECRET_KEY,
+  SECRET_REPLACED,
+  SessionTokenSigner,
+} from './session-token-signer.ts';
+import { must } from '@stormglass/core';
 
 const sharedRecords = z.array(z.tuple([z.string(), z.base64()]));
 
@@ -31,6 +37,11 @@ export async function bootstrapGeneration(
     Buffer.from(bytes).toString('base64'),
   ]);
   return { era, shared: JSON.stringify(records) };
+}
+
+export function placeholderKeyIn({ shared }: Bootstrap): string {
+  const secret = new Map(sharedRecords.parse(JSON.parse(shared))).get(SECRET_KEY);
+  return placeholderKeyOf(Buffer.from(must(secret, 'a bootstrap has the secret'), 'base64'));
 }
 
 export async function readBootstrap(

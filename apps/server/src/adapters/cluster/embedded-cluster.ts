@@ -41,6 +41,7 @@ import { soleController } from './sole-controller.ts';
 import { RefusedRequests } from './refused-requests.ts';
 import { installedPackagesOf, type LoadPython, pythonLoaderOf } from './load-python.ts';
 import { watchClock } from './watch-clock.ts';
+import { recordCipherOf } from './record-cipher.ts';
 
 function startClock(folder: DataFolder, machineMs: () => number, logger: Logger) {
   const startedAtNs = monotonicNs();
@@ -110,8 +111,10 @@ async function startParts(
     nextIncarnation: (worker) => incarnations.next(worker),
     takeFamily: (worker) => roles.client.takeFamily(worker),
   });
+  const cipher = recordCipherOf(deps.placeholderKey, config.secretsKey);
   const roles: ServerRoles = createServerRoles({
     ...host.roleOptions,
+    cipherOf: () => cipher,
     // No other machine could take a call, so the first one that needs Python finds out whether there is any.
     labels: [...config.labels, PYTHON_LABEL],
     stores,

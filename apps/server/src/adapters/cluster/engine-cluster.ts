@@ -51,7 +51,7 @@ import {
   WITHOUT_FOLDER,
 } from './cluster.ts';
 import { connectMachine, type MachineConnections } from './connections.ts';
-import { bootstrapGeneration, readBootstrap } from './bootstrap.ts';
+import { bootstrapGeneration, placeholderKeyIn, readBootstrap } from './bootstrap.ts';
 import { Incarnations } from './incarnations.ts';
 import { loansOf } from './loans.ts';
 import { serveMachineCalls, serveWhileStarting } from './machine-calls.ts';
@@ -69,6 +69,7 @@ import {
   detectPythonVersion,
 } from './load-python.ts';
 import { watchClock } from './watch-clock.ts';
+import { recordCipherOf } from './record-cipher.ts';
 
 const LINK_KEY_BYTES = 32;
 /** Time for the answer to a request to kill this machine, which may have to pass two machines. */
@@ -121,6 +122,7 @@ function makeMachine(options: EngineClusterOptions, parts: Parts): Machine {
   const engine = watermarkedEngine(connections.engine, clock);
   const machine: Machine = createMachine({
     ...host.roleOptions,
+    cipherFor: (bootstrap) => recordCipherOf(placeholderKeyIn(bootstrap), config.secretsKey),
     python: parts.python,
     roles: host.hub.transport,
     loans: loansOf({

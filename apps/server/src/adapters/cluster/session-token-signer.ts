@@ -31,6 +31,9 @@ const ERA_MARK = '_';
 const TIME_RADIX = 36;
 const TIME_LENGTH = 9;
 
+export const placeholderKeyOf = (secret: Uint8Array): string =>
+  Buffer.from(hkdfSync('sha256', secret, '', 'placeholders', SECRET_BYTES)).toString('hex');
+
 export class SessionTokenSigner {
   /**
    * Signs the placeholders of secrets. It comes from the secret of session tokens, which every machine has
@@ -49,8 +52,7 @@ export class SessionTokenSigner {
   constructor(secret: Uint8Array, eras: Eras) {
     this.#eras = eras;
     this.#key = createSecretKey(secret);
-    const derived = hkdfSync('sha256', secret, '', 'placeholders', SECRET_BYTES);
-    this.placeholderKey = Buffer.from(derived).toString('hex');
+    this.placeholderKey = placeholderKeyOf(secret);
   }
 
   /** Loads the secret, or creates it durably, so that tokens stay valid after a restart. */

@@ -16,13 +16,12 @@ import {
   boundsOf,
   effectsOf,
   hasRunEnded,
-  mapInSlices,
   memberOfConcern,
   membersOf,
   parseArchived,
   type RunRecord,
 } from '@stormglass/control';
-import { maskCredentials, mayHaveCredential, segmentIdOf } from '@stormglass/core';
+import { segmentIdOf } from '@stormglass/core';
 import * as z from 'zod';
 import {
   type HttpAnswer,
@@ -53,8 +52,8 @@ import { loadGraph, loadSources } from './run-program.ts';
 import { loadWaits } from './run-waits.ts';
 import type { ServerContext } from './server-context.ts';
 import { actorOf } from '../../access/sign-ins.ts';
-import { turns } from '@stormglass/node';
 import { loadWrittenSince } from './written-since.ts';
+import { withResultFor } from './caller-result.ts';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/{id}';
@@ -100,6 +99,7 @@ async function statusAfter(
   context: ServerContext,
   input: EndpointInput,
   delayMs: number,
+  isForCaller = false,
 ): Promise<HttpAnswer> {
   if (delayMs > 0) {
     await context.runs.whenDelivered(input.param('id'));
@@ -109,21 +109,11 @@ async function statusAfter(
     await promise;
     for (const cancel of cancels) cancel();
   }
-  return withRun(context, input, async (run) =>
-    jsonText(
-      200,
-      await statusText(context.catalog, run, Infinity, await context.runs.actors.of(run)),
-    ),
-  );
-}
-
-/** An older record may have credentials as they came. */
-async function shownEvents(pieces: readonly string[]): Promise<readonly string[]> {
-  const mayChange = (text: string): boolean => mayHaveCredential(text) || text.includes('[sealed ');
-  if (!(await mapInSlices(turns, pieces, mayChange)).includes(true)) return pieces;
-  const events: readonly object[] = JSON.parse(pieces.join(''));
-  const texts = await mapInSlices(turns, events, (event) => maskCredentials(JSON.stringify(event)));
-  return ['[', texts.join(), ']'];
+  return withRun(context, input, async (found) => {
+    const run = isForCaller ? withResultFor(context, found, input.caller) : found;
+    const actors = await context.runs.actors.of(run);
+    return jsonText(200, await statusText(context.catalog, run, Infinity, actors));
+  });
 }
 
 function traceRoute(context: ServerContext): Endpoint {
@@ -160,11 +150,7 @@ function traceRoute(context: ServerContext): Endpoint {
           edges,
           ...ofKeys,
         });
-        return jsonText(200, [
-          `${head.slice(0, -1)},"events":`,
-          ...(await shownEvents(events)),
-          '}',
-        ]);
+        return jsonText(200, [`${head.slice(0, -1)},"events":`, ...events, '}']);
       }),
   });
 }
@@ -196,7 +182,7 @@ function requestRoute(context: ServerContext): Endpoint {
         );
         return text === undefined
           ? refuse(problemFor('not-found', NO_REQUEST))
-          : jsonText(200, [maskCredentials(text)]);
+          : jsonText(200, [text]);
       }),
   });
 }
@@ -226,9 +212,7 @@ function responseRoute(context: ServerContext): Endpoint {
         );
         if (text === undefined) return refuse(problemFor('not-found', NO_RESPONSE));
         const { digest, ...response } = parseArchived(text) ?? {};
-        return jsonText(200, [
-          maskCredentials(digest === undefined ? text : JSON.stringify(response)),
-        ]);
+        return jsonText(200, [digest === undefined ? text : JSON.stringify(response)]);
       }),
   });
 }
@@ -281,12 +265,14 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
       path,
       tag,
       summary: 'One invocation; `wait` is a long poll for its end',
+      description:
+        'With `wait`, the caller who has started an accepted run gets its result unmasked.',
       query: statusQuery,
       answers: {
         200: { description: "The invocation's current state.", schema: invocationStatus },
       },
       problems: ['invocation-not-found'],
-      handle: (input, { wait = 0 }) => statusAfter(context, input, wait),
+      handle: (input, { wait }) => statusAfter(context, input, wait ?? 0, wait !== undefined),
     }),
     traceRoute(context),
     requestRoute(context),
@@ -317,7 +303,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
           const { events = [] } = family.runs.find((one) => one.run.id === run.id) ?? {};
           const writtenSince = await loadWrittenSince(context, run, events);
           const effects = { ...effectsOf(run.id, family, isHarmless), writtenSince };
-          return jsonText(200, maskCredentials(JSON.stringify(effects)));
+          return jsonText(200, JSON.stringify(effects));
         }),
     }),
     endpoint({

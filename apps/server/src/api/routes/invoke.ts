@@ -43,6 +43,7 @@ import type { ServerContext } from './server-context.ts';
 import { checkTokenRole } from '../../access/role-needed.ts';
 import { actorOf } from '../../access/sign-ins.ts';
 import { withReferences } from './with-references.ts';
+import { callerIdOf, withResultFor } from './caller-result.ts';
 
 type Options = RunBody['options'] & { readonly draft?: SentDraft | undefined };
 type Kind = InvocationTarget['kind'];
@@ -89,9 +90,14 @@ function joinedAnswerOf(run: RunRecord, isAsync: boolean): HttpAnswer {
   return jsonText(200, resultText({ ...run, invocation, sessionToken }, run), IDEMPOTENT_REPLAYED);
 }
 
-function httpAnswerOf(submitted: Requested, isAsync: boolean): HttpAnswer {
+function httpAnswerOf(
+  submitted: Requested,
+  isAsync: boolean,
+  forCaller: (run: RunRecord) => RunRecord,
+): HttpAnswer {
   if (!submitted.ok) return refuseFailure(submitted.failure);
-  if (submitted.value.status === 'joined') return joinedAnswerOf(submitted.value.run, isAsync);
+  if (submitted.value.status === 'joined')
+    return joinedAnswerOf(forCaller(submitted.value.run), isAsync);
   if (submitted.value.status === 'accepted')
     return accepted(submitted.value.invocation, isAsync, 'isReplayed' in submitted.value);
   const { status, answer } = submitted.value;
@@ -120,13 +126,14 @@ function invoke(
     identity: identity.value,
     isAsync,
     actor: actorOf(input.caller),
+    id: callerIdOf(input.caller),
     traceparent: traceparentOf(input.header('traceparent')),
     onClose: input.onClose,
     onRun: input.onRun,
     traces: body.isDryRun === true ? pastTracesOf(context) : undefined,
   };
   return requestRun(context, { kind, name }, body, caller).then((requested) =>
-    httpAnswerOf(requested, isAsync),
+    httpAnswerOf(requested, isAsync, (run) => withResultFor(context, run, input.caller)),
   );
 }
 
@@ -291,7 +298,8 @@ async function invokeTogether(
   assert(!('newest' in bound.value), 'runs that start together retry nothing');
   const isSynchronous = !context.catalog.mayWait(bound.value.target, drafted?.definitions);
   const startedWith = Array.from({ length: count }, () => context.invocations.newId(isSynchronous));
-  const request = succeed({ ...bound.value, sharesTurn: true, startedWith });
+  const caller = callerIdOf(input.caller);
+  const request = succeed({ ...bound.value, caller, sharesTurn: true, startedWith });
   const submitted = await Promise.all(
     startedWith.map(async (id) => {
       const submission = await context.invocations.submit(request, undefined, false, { id });

@@ -10,7 +10,6 @@ import { pageQuery } from '../../http/page-query.ts';
 import { targetFilters } from './invocation-list.ts';
 import { statusText } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
-import { maskCredentials } from '@stormglass/core';
 
 const tag = 'Invocations';
 const path = '/api/v1/invocations/groups';
@@ -66,7 +65,7 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
         });
         const shown = groups.slice(0, limit).map((group) => shownGroup(catalog, group));
         const list = { groups: shown, omitted: groups.length - shown.length, ...totals };
-        return jsonText(200, maskCredentials(JSON.stringify(list)));
+        return jsonText(200, JSON.stringify(list));
       },
     }),
     queryEndpoint({

@@ -26,7 +26,7 @@ import {
   type RunRecord,
   SEARCHED_ARGUMENTS_LENGTH_MAX,
 } from '@stormglass/control';
-import { maskCredentials, mayHaveCredential, totalLength } from '@stormglass/core';
+import { totalLength } from '@stormglass/core';
 import { problemOf } from '../../http/problem-document.ts';
 
 /** The field `dag` or `function`, with the current name. */
@@ -113,24 +113,16 @@ const firstFieldsOf = ({ arguments: json, program }: RunRecord): readonly InputF
     .filter((field) => field.join('').length <= VALUE_PREVIEW_LENGTH_MAX)
     .slice(0, INPUT_FIELDS_MAX);
 
-/** A record has sealed credentials, and an older one has them as they came. */
-function withoutCredentials(run: RunRecord): RunRecord {
-  const mayChange = run.output.some((piece) => mayHaveCredential(piece));
-  const output = mayChange ? [maskCredentials(run.output.join(''))] : run.output;
-  return { ...run, arguments: maskCredentials(run.arguments), output };
-}
-
 /**
  * A run's status as JSON text in pieces.
  * @param lengthMax arguments and results with more characters are shown as a preview
  */
 export async function statusText(
   catalog: Catalog,
-  recorded: RunRecord,
+  run: RunRecord,
   lengthMax = Infinity,
   more?: Pick<InvocationStatus, 'marks' | 'summary' | 'actor' | 'actions'>,
 ): Promise<readonly string[]> {
-  const run = withoutCredentials(recorded);
   const hasEnded = hasRunEnded(run);
   const head = JSON.stringify({
     ...headOf(catalog, run),

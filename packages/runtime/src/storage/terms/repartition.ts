@@ -130,7 +130,9 @@ export async function repartitionRecords(options: RepartitionOptions): Promise<n
       const { answer, keptAtMs } = answers.decode(entry.bytes);
       const name = { key: entry.key.slice(ANSWER_PREFIX.length), atMs: Math.floor(keptAtMs) };
       const bytes = entry.bytes.length;
-      const indexed = { bytes, isBudgeted: isWorthDropping(answer, bytes, ANSWER_BUDGETS) };
+      // An encrypted answer looks like a dropped one here, but only the dropped one is small.
+      const whole = { ...answer, failure: undefined };
+      const indexed = { bytes, isBudgeted: isWorthDropping(whole, bytes, ANSWER_BUDGETS) };
       for (const indexEntry of indexEntriesOf(name, indexed)) add(node, indexEntry);
       addAmounts(tally, amountsOfEntry(name.key, indexed));
     } else if (
