@@ -35,7 +35,8 @@ test('a stopped run shows both requests, and a person can let it continue', asyn
   const send = (method: string, path: string, body: object, headers = {}) =>
     api.http.send<{ invocation: string }>(method, `/api/v1/${path}`, body, headers);
   await send('PUT', 'outbound-hosts', { hosts: [host] });
-  await send('PUT', 'functions/job', { source: JOB, timeoutMs: 60_000 });
+  // At the default level the job would lock its keys, and the list could not change under it.
+  await send('PUT', 'functions/job', { source: JOB, timeoutMs: 60_000, consistency: 'lww' });
   await api.putFunction(
     'bill',
     `export default async (customer, cloud) => (await fetch('http://${host}/payments', {

@@ -84,7 +84,8 @@ export class BodyCodec {
   }
 
   async #readLargeContent(body: ContentToRead): Promise<Result<Content>> {
-    const outcome = await this.#threads.run({ type: 'content', body }, transferOf(body.bytes));
+    // The thread gets a copy, because an endpoint still checks and compares the bytes afterwards.
+    const outcome = await this.#threads.run({ type: 'content', body });
     if (!outcome.ok) return fail(failureOfReading(outcome));
     assert(outcome.answer.type === 'content', 'an answer has the type of its task');
     return outcome.answer.read;

@@ -79,7 +79,8 @@ async function open(options: AppOptions, settles: boolean) {
 }
 
 /** A shop on a clock that the test moves. Each request waits for the runs that follow from it. */
-export const startShop = () => open({ clock: new ManualClock(Date.now) }, true);
+export const startShop = (options: AppOptions = {}) =>
+  open({ ...options, clock: new ManualClock(Date.now) }, true);
 
 /** A shop on the real clock, for a test that acts while runs are in progress. */
 export const startBusyShop = () => open({}, false);

@@ -13,6 +13,8 @@ import type { RunStore } from '../runs/run-store.ts';
 import { ConcernedRuns, type RunFinder } from './concerned-runs.ts';
 import { FailedRuns } from './failed-runs.ts';
 import type { Supersessions } from './supersessions.ts';
+import { keptMsOf } from '../runs/inherited-requests.ts';
+import { type InvocationId } from '@stormglass/core';
 
 export interface CountedGroup extends Group {
   cause: string;
@@ -65,6 +67,20 @@ const URGENCY = ['suspended', 'succeeded', 'failed'];
 
 const mostUrgentFirst = (a: CountedGroup, b: CountedGroup): number =>
   URGENCY.indexOf(a.status) - URGENCY.indexOf(b.status) || b.runs - a.runs || b.toMs - a.toMs;
+
+/** The runs whose work a later failed delivery has taken over, as a retry does. */
+function redeliveredAmong(runs: readonly Member[]): ReadonlySet<InvocationId> {
+  const later = new Map<string, Member>();
+  const found = new Set<InvocationId>();
+  const deliveries = runs.filter(({ deliveryKey }) => deliveryKey !== undefined);
+  for (const run of deliveries.toSorted((a, b) => b.ordinal - a.ordinal)) {
+    const { id, deliveryKey: key = '', startedAtMs, needsNobody } = run;
+    const next = later.get(key);
+    if (next !== undefined && next.startedAtMs - startedAtMs <= keptMsOf(key)) found.add(id);
+    if (!needsNobody) later.set(key, run);
+  }
+  return found;
+}
 
 export class RunGroups {
   readonly failed: FailedRuns;
@@ -201,15 +217,11 @@ export class RunGroups {
       if (wanted.length > 0) totals.suspended += 1;
       for (const member of wanted) visit(member);
     }
-    // A redelivery takes over the work of the deliveries before it, like a retry.
-    const newest = new Map<string | undefined, number>();
-    for (const { deliveryKey: key, ordinal, needsNobody } of runs)
-      if (key !== undefined && !needsNobody)
-        newest.set(key, Math.max(newest.get(key) ?? 0, ordinal));
+    const redelivered = redeliveredAmong(runs);
     for (const run of runs) {
       if (isSliceOver()) await turns.nextTurn();
       if (!isWanted(run.group) || cancelled.has(run.id)) continue;
-      const isReplaced = superseded.has(run.id) || run.ordinal < (newest.get(run.deliveryKey) ?? 0);
+      const isReplaced = superseded.has(run.id) || redelivered.has(run.id);
       if (isReplaced && !retried.has(run.id)) continue;
       const state = retried.has(run.id)
         ? 'retried'

@@ -79,7 +79,7 @@ const logOfDelivery = (deliveryKey: string): string => nameOf(decodeDeliveryKey(
 const logOfProgram = (id: string): string => nameOf(`once ${id}`);
 
 /** Callers reuse the values of the header, so those count only as long as their answers do. */
-const keptMsOf = (deliveryKey: string | undefined): number =>
+export const keptMsOf = (deliveryKey: string | undefined): number =>
   deliveryKey === undefined || hasDeclaredId(decodeDeliveryKey(deliveryKey))
     ? KEPT_MS
     : ANSWER_TTL_MS;

@@ -146,7 +146,7 @@ function valuesOf(
 ): PortValues {
   const whole = lazily(() => asData(requestText(parts, content)));
   return ({ name, eventOf }) => {
-    if (eventOf !== undefined) return event(eventOf);
+    if (eventOf !== undefined) return asData(event(eventOf));
     if (name === WHOLE_REQUEST) return whole();
     const param = parts.params.get(name);
     if (param !== undefined) return JSON.stringify(param);
@@ -155,10 +155,12 @@ function valuesOf(
   };
 }
 
+const SPACE = 0x20;
+
 /** How a body begins that has no fields, although its type says so. `curl -d` sends JSON as a form. */
 const WITHOUT_FIELDS = {
-  json: /^\s*[["\d]/u,
-  urlencoded: /^\s*[[{]/u,
+  json: /^[["\dtf-]/u,
+  urlencoded: /^[[{]/u,
   multipart: /$^/u,
   other: /\S/u,
 };
@@ -170,8 +172,11 @@ function checkUnreadBody(
   body: Buffer | undefined,
   contentType = '',
 ): Failure | undefined {
-  const beginning = body?.toString('latin1', 0, 64) ?? '';
-  if (beginning === '' || !WITHOUT_FIELDS[kindOfContent(contentType)].test(beginning))
+  const first = body?.find((byte) => byte > SPACE);
+  if (
+    first === undefined ||
+    !WITHOUT_FIELDS[kindOfContent(contentType)].test(String.fromCodePoint(first))
+  )
     return undefined;
   const open = ports.filter(({ fixed, isClosed }) => fixed === undefined && isClosed === undefined);
   if (open.some(({ name, eventOf }) => eventOf !== undefined || name === WHOLE_REQUEST))

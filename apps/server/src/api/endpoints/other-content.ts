@@ -3,9 +3,12 @@
  * (docs/reference/endpoints.md#idempotent-webhooks). It does not run, and is never dropped unseen.
  */
 import {
+  argumentsText,
   type BoundRequest,
   type InvocationService,
+  isRecord,
   OTHER_CONTENT,
+  type RunRecord,
   type Unrecorded,
 } from '@stormglass/control';
 import { fail, maskCredentials, type Result, segmentOfId } from '@stormglass/core';
@@ -35,30 +38,39 @@ const KEPT =
   'has got the earlier response. If it is a new event, retry this run, and let the "idempotencyKey" of the ' +
   'trigger name a value that differs for each event. If it only repeats the earlier request, dismiss it.';
 
-/** The body among a run's arguments, or else the arguments. */
-function shownOf(values: readonly string[]): string {
-  const [whole] = values.flatMap((text) => /^\{"method":.*?,"body":(.*)/su.exec(text)?.[1] ?? []);
-  const text = (whole ?? values.join(', ')).split(',"text":')[0] ?? '';
-  return text.length > SHOWN_LENGTH_MAX
-    ? `${text.slice(0, SHOWN_LENGTH_MAX).toWellFormed()}…`
-    : text;
+/** How much of what two requests have in common is shown before their first difference. */
+const COMMON_LENGTH_MAX = 100;
+
+/** A port's value. Of a whole request, only its body and query count, since headers always differ. */
+function textOfPort(name: string, value: unknown): string {
+  if (name !== 'request' || !isRecord(value)) return `${name}: ${JSON.stringify(value)}`;
+  const query = JSON.stringify(value['query'] ?? {});
+  return JSON.stringify(value['body']) + (query === '{}' ? '' : ` with the query ${query}`);
 }
 
-const textsOf = ({ arguments: args }: BoundRequest): string[] =>
-  [...args.values()].flatMap((ports) =>
-    [...ports].flatMap(([name, one]) => {
-      if (!('value' in one)) return [];
-      return name === 'request' ? one.value : `${name}: ${one.value}`;
-    }),
-  );
-
-function textsOfRun(kind: string, text: string): string[] {
+/** @param text arguments, as a run's record has them */
+function textOfArguments(kind: string, text: string): string {
   const all: Record<string, Record<string, unknown>> = JSON.parse(text || '{}');
-  return (kind === 'dag' ? Object.values(all) : [all]).flatMap((ports) =>
-    Object.entries(ports).map(
-      ([name, value]) => (name === 'request' ? '' : `${name}: `) + JSON.stringify(value),
-    ),
-  );
+  return (kind === 'dag' ? Object.values(all) : [all])
+    .flatMap((ports) => Object.entries(ports).map(([name, value]) => textOfPort(name, value)))
+    .join(', ');
+}
+
+function comparisonOf(earlier: RunRecord, request: BoundRequest): string {
+  const { kind } = request.target;
+  const masked = maskCredentials(argumentsText(request), { isByNode: kind === 'dag' });
+  const first = textOfArguments(earlier.program.kind, earlier.arguments);
+  const second = textOfArguments(kind, masked);
+  if (first === second)
+    return `It differs from the run ${earlier.id} in a credential, or in a part that no parameter takes.`;
+  let common = 0;
+  while (first[common] === second[common]) common += 1;
+  const from = common < SHOWN_LENGTH_MAX - COMMON_LENGTH_MAX ? 0 : common - COMMON_LENGTH_MAX;
+  const shown = (text: string): string =>
+    (from > 0 ? '…' : '') +
+    text.slice(from, from + SHOWN_LENGTH_MAX).toWellFormed() +
+    (text.length > from + SHOWN_LENGTH_MAX ? '…' : '');
+  return `The run ${earlier.id} had ${shown(first)}. This request has ${shown(second)}.`;
 }
 
 /** Returns `submitted`, unless the caller is to be refused. */
@@ -79,14 +91,12 @@ export async function checkRepeat(
       ? running
       : (await cluster.gateway.recall(identity.key))?.identity;
   if (first === undefined || !hasOtherContent(first, identity)) return submitted;
-  if (!hasDeclaredId(identity)) return fail(OTHER_CONTENT);
+  // A request whose body may not be kept could never be retried, so its sender has to hear of it.
+  if (!hasDeclaredId(identity) || unrecorded?.bodies === true) return fail(OTHER_CONTENT);
   if (!request.ok) return request;
-  const earlier = unrecorded?.bodies === true ? undefined : await runs.find(run);
+  const earlier = await runs.find(run);
   const bodies =
-    earlier === undefined
-      ? `The earlier run is ${run}.`
-      : `The run ${run} had ${shownOf(textsOfRun(earlier.program.kind, maskCredentials(earlier.arguments)))}. ` +
-        `This request has ${shownOf(textsOf(request.value))}.`;
+    earlier === undefined ? `The earlier run is ${run}.` : comparisonOf(earlier, request.value);
   const id = noteIdOf(`${identity.key} ${run} ${identity.digests.get(CONTENT_PART)}`);
   const failure = { type: 'idempotency-key-reused', detail: `${KEPT} ${bodies}` } as const;
   await invocations.keepUnrun(id, request.value, failure, unrecorded);

@@ -1,11 +1,20 @@
 // A shop whose payment service sometimes acts and then answers 500, and whose webhooks come twice.
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { startMockService } from '@stormglass/outbound/testkit';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { call, postJson } from '../../testkit/test-endpoints.ts';
 import { startShop } from '../../testkit/test-shop.ts';
 
-async function start() {
-  const shop = await startShop();
+async function withHistory() {
+  const folder = await mkdtemp(join(tmpdir(), 'stormglass-shop-'));
+  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  return { history: { path: join(folder, 'history.sqlite'), bytesMax: 64 * 2 ** 20 } };
+}
+
+async function start(options = {}) {
+  const shop = await startShop(options);
   const { put, define, send, settled } = shop;
   const ledger = new Map<unknown, string>();
   /** The orders whose next payment gets 500, after the service has acted. */
@@ -85,6 +94,47 @@ test('a shop with a right ledger has nothing to do, and a lost payment is its on
   expect(await toDo()).toMatchObject([{ arguments: { order: 'lost' } }]);
 });
 
+test('a response settles only a run that began before it', async () => {
+  const { serve, pay, flaky, toDo, advance } = await start();
+  const rent = await serve(
+    'rent',
+    `async (order) => { if (!(await ${pay("'ann'")}).ok) throw Error() }`,
+  );
+  await rent({ order: 'a' });
+  await advance(60_000);
+  flaky.add('a');
+  await rent({ order: 'a' });
+  expect(await toDo()).toHaveLength(1);
+  await rent({ order: 'a' });
+  expect(await toDo()).toEqual([]);
+});
+
+test('an entry names the first run that wrote a key after it was read', async () => {
+  const { serve, pay, flaky, toDo, send } = await start(await withHistory());
+  const book = await serve('book', "(status, cloud) => cloud.put('order', status)");
+  const code = `async (order, cloud) => { await cloud.get('order'); await ${pay("'a'")}; throw Error() }`;
+  const checkout = await serve('checkout', code);
+  await book({ status: 'open' });
+  flaky.add('a');
+  await checkout({ order: 'a' });
+  const invocation = (await book({ status: 'paid' })).headers['x-invocation-id'];
+  await book({ status: 'refunded' });
+  const { writtenSince } = await send('GET', `invocations/${(await toDo())[0].invocation}/effects`);
+  expect(writtenSince).toEqual([{ key: 'order', invocation }]);
+});
+
+test('a failed request stays in To do if its header comes again after a day', async () => {
+  const { serve, toDo, advance } = await start();
+  const order = await serve('order', '() => { throw Error() }');
+  const counts = [];
+  for (const delayMs of [0, 1_000, 25 * 3_600_000]) {
+    await advance(delayMs);
+    await order({}, { 'idempotency-key': '1' });
+    counts.push((await toDo()).length);
+  }
+  expect(counts).toEqual([1, 1, 2]);
+});
+
 test.each(['', 'cloud.invocation.key', 'crypto.randomUUID()'])(
   'redeliveries, a restart and a retry pay once with the key "%s"',
   async (key) => {
@@ -130,7 +180,7 @@ test('another body under a used key is refused or kept, and a missing id stops a
   expect(await order({ status: 'ann' }, header)).toMatchObject({ status: 200, text: 'ann' });
   for (const type of ['text/plain', 'application/x-www-form-urlencoded'])
     expect(await order({ status: 'ben' }, { 'content-type': type })).toMatchObject({ status: 400 });
-  expect(await order([1])).toMatchObject({ status: 400 });
+  for (const body of [[1], true, -5]) expect(await order(body)).toMatchObject({ status: 400 });
   for (const status of ['paid', 'paid', 'refunded', 'refunded']) await hook({ id: 1, status });
   const [kept, ...others] = await toDo();
   expect([kept.error.detail, others]).toEqual([expect.stringMatching(/"paid".*"refunded"/u), []]);
@@ -138,6 +188,20 @@ test('another body under a used key is refused or kept, and a missing id stops a
   expect([(await send('GET', 'keys/status')).value, await toDo()]).toEqual(['refunded', []]);
   expect(await hook({})).toMatchObject({ status: 200, text: 'ping' });
   expect(await hook({ status: 'paid' })).toMatchObject({ status: 400 });
+  for (const end of ['first', 'second']) await hook({ id: 2, status: 'x'.repeat(600) + end });
+  expect((await toDo())[0].error.detail).toMatch(/xfirst.*xsecond/u);
+  const login = await serve('login', code, { ...BY_ID, keepBodies: false });
+  await login({ id: 1, status: 'paid' });
+  expect(await login({ id: 1, status: 'refunded' })).toMatchObject({ status: 422 });
+});
+
+test('a large body is compared and checked like a small one', async () => {
+  const { serve } = await start();
+  const order = await serve('order', "(name = 'nobody') => name");
+  const [file, header] = ['x'.repeat(200_000), { 'idempotency-key': '1' }];
+  expect(await order({ file, name: 'ann' }, header)).toMatchObject({ text: 'ann' });
+  expect(await order({ file, name: 'ben' }, header)).toMatchObject({ status: 422 });
+  expect(await order([file])).toMatchObject({ status: 400 });
 });
 
 test('a refused request with a wait leaves its id free', async () => {
@@ -232,6 +296,42 @@ test('no record shows a credential, and only a retry of the published code gets 
   });
 });
 
+test('a retry gets back numbers, quotes and text that looks encrypted', async () => {
+  const { define, put, send, accept, restart } = await start(await withHistory());
+  await define(
+    'f',
+    `async (pin, password, again, note, cloud) => {
+      if (await cloud.get('broken')) throw new Error('Not with ' + password + ' or ' + again.pwd);
+      await cloud.put('got', { pin, password, again, note });
+    }`,
+  );
+  const again = { same: 'swordfish', pwd: 'a"b51c0ffee' };
+  const sent = { pin: 471_100, password: 'swordfish', again, note: `[sealed ${'a'.repeat(40)}]` };
+  await put('keys/broken', { value: true });
+  const invocation = await accept('functions/f', sent);
+  await restart();
+  const paths = [`/${invocation}`, `/${invocation}/trace`, '?argument=swordf', '?result=swordf'];
+  for (const path of paths)
+    expect(JSON.stringify(await send('GET', `invocations${path}`))).not.toMatch(
+      /swordf|51c0ffee|471100/u,
+    );
+  await put('keys/broken', { value: false });
+  await accept('functions/f', undefined, { rerun: { invocation } });
+  expect((await send('GET', 'keys/got')).value).toEqual(sent);
+});
+
+test('only the caller who waits for an accepted run gets the credentials in its result', async () => {
+  const { define, send, accept, restart, open } = await start(await withHistory());
+  await define('swap', '(token) => ({ token })');
+  const id = await accept('functions/swap', { token: 'ETH' });
+  const queued = await (await open('swap', { async: true }))({ token: 'ETH' });
+  await restart();
+  const resultAt = async (path: string) => (await send('GET', `invocations/${path}`)).result.token;
+  expect(await resultAt(`${id}?wait=0`)).toBe('ETH');
+  expect(await resultAt(id)).toBe('[masked]');
+  expect(await resultAt(`${queued.json.invocation}?wait=0`)).toBe('[masked]');
+});
+
 const STORED = { statusCode: 302, headers: { location: '/evil' } };
 
 test('data stays data, also through an edge', async () => {
@@ -254,6 +354,40 @@ test('data stays data, also through an edge', async () => {
     expect(await ask({ how: 'copy', x: STORED })).toMatchObject({ status: 302 });
     expect(await ask({ how: 'stray', x: STORED })).toMatchObject({ status: 500 });
   }
+});
+
+test.each<[string, string, object?, object?]>([
+  [
+    'a part on an edge',
+    "async (cloud) => ({ item: await cloud.get('k') })",
+    { value: 'result.item' },
+  ],
+  ['a part of a response', '(x) => ({ statusCode: 200, body: x })', { value: 'result.body' }],
+  ['JSON.parse', '(request) => JSON.parse(request.text).x'],
+  ['an escape', `() => JSON.parse('{"statusCod\\\\u0065":302}')`],
+  ['a callee', "async (x, cloud) => cloud.invoke('same', { v: x })"],
+  ['a wrapped value', "async (x, cloud) => cloud.invoke('item', { v: { item: x } })"],
+  ['a list', '(x) => [x]', {}, { each: 'v' }],
+])('data stays data through %s', async (_, code, edge = {}, node = {}) => {
+  const { define, put, open } = await start();
+  await put('keys/k', { value: STORED });
+  await define('first', code);
+  await define('same', '(v) => v');
+  await define('item', '(v) => v.item');
+  await define('last', '(v) => [v].flat()[0]');
+  await put('dags/d', {
+    nodes: [
+      { id: 'first', function: 'first' },
+      { id: 'same', function: 'same', ...node },
+      { id: 'last', function: 'last' },
+    ],
+    edges: [
+      { from: 'first', to: 'same', parameter: 'v', ...edge },
+      { from: 'same', to: 'last', parameter: 'v' },
+    ],
+  });
+  const ask = await open('d', {}, { dag: 'd' });
+  expect(await ask({ x: STORED })).toMatchObject({ status: 200, json: { statusCode: 302 } });
 });
 
 test('an argument reads no key, and neither does its retry', async () => {

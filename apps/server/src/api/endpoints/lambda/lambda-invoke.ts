@@ -16,7 +16,14 @@ import {
   shown,
   SPACES_SEGMENT,
 } from '@stormglass/control';
-import { eventPortOf, fail, type FunctionDefinition, must, type Result } from '@stormglass/core';
+import {
+  eventPortOf,
+  fail,
+  type FunctionDefinition,
+  must,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import { failureOfRefusal, type InvocationAnswer, type RequestIdentity } from '@stormglass/runtime';
 import { onRunOf } from '../../../http/awaited-run.ts';
 import type { BodyCodec } from '../../../http/body-codec.ts';
@@ -221,7 +228,9 @@ async function invoke(
   const isEmpty = caller.bytes.length === 0;
   return address.use(async () => {
     const request = await bind(codec, services, resolved.definition, caller.bytes);
-    const bound = inTraceOf(headers['traceparent'], request);
+    const related = { apiKey: `${caller.key.id} ${caller.key.name}` };
+    const withKey = request.ok ? succeed({ ...request.value, related }) : request;
+    const bound = inTraceOf(headers['traceparent'], withKey);
     if (type === 'Event') return accept(services, bound, identityOf(caller, response.req));
     if (isCall) return run(services, bound, resolved.version, response.req);
     // A dry run without a payload only asks whether the caller may invoke the function.
