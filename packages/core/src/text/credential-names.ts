@@ -17,9 +17,9 @@ const NAME = new RegExp(
   'u',
 );
 const LAST_WORD = new RegExp(`(?:^| )(?:${LAST_WORDS}) ?${SUFFIX}`, 'u');
-/** These say where a list continues, which request this is, or something about a password. */
-const ORDINARY_NAME =
-  /(?:^| )(?:nextpage|page|next|continuation|sync|cursor) ?token$|idempoten| (?:at|length|count|policy|strength|error)$/u;
+/** These say where a list continues, or which request this is. */
+const ORDINARY_NAME = /(?:^| )(?:nextpage|page|next|continuation|sync|cursor) ?token$|idempoten/u;
+const ABOUT_PASSWORD = / (?:at|length|count|policy|strength|error)$/u;
 /** Fields such as `key` and `author` are common data, so the list is longer for headers and for URLs. */
 const NAME_BY_PLACE = {
   field: /^x-.*(?:key|auth|session)$/iu,
@@ -38,7 +38,7 @@ const wordsOf = (name: string): string =>
 
 export function isCredentialName(name: string, place: NamePlace = 'field'): boolean {
   const words = wordsOf(name);
-  if (ORDINARY_NAME.test(words)) return false;
+  if (ORDINARY_NAME.test(words) || ABOUT_PASSWORD.test(words)) return false;
   const letters = words.replaceAll(' ', '');
   return (
     PASSWORD.test(letters) ||

@@ -16,7 +16,7 @@ export interface Span {
   readonly quote?: string;
 }
 
-/** What is known about a JSON text from outside. */
+/** The place of a JSON text within a larger record. */
 export interface TextPlace {
   /** The name under which the whole text stands, such as that of a parameter. */
   readonly name?: string | undefined;
@@ -228,7 +228,7 @@ class Search {
     this.#name = isName && !(this.#isByNode && this.#levels.length === 1) ? spelled : undefined;
   }
 
-  /** A name may also stand beside its value, as in `["cookie", …]` or `{"name": "password", "value": …}`. */
+  /** A name may stand beside its value, as in `["cookie", …]` or `{"name": "password", "value": …}`. */
   #noteLabel(level: Level, spelled: string, from: number): void {
     level.strings += 1;
     if (this.#name === 'value') level.unlabelled = [from, from + spelled.length];

@@ -70,8 +70,8 @@ def is_data(result: Any) -> bool:
 
 def names_of_data(values: Any) -> list[Any]:
     """The parameters of a callee that get data."""
-    given: dict[Any, Any] = values if _data and isinstance(values, dict) else {}  # pyright: ignore[reportUnknownVariableType]
-    return [name for name, value in given.items() if is_data(value)]
+    whole = values
+    return [name for name in whole if is_data(whole[name])] if _data and isinstance(values, dict) else []
 
 
 def watch_json() -> None:

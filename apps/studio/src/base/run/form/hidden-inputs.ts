@@ -21,7 +21,7 @@ export function withoutMasks(value: unknown): unknown {
 }
 
 /**
- * Like {@link withoutMasks}, for a value that a function has got. Sent as `{"$ref": …}`, it would read a key.
+ * Like {@link withoutMasks}, for what a function has got. Sent as `{"$ref": …}`, it would read a key.
  */
 export const reusableData = (value: unknown): unknown =>
   isRecord(value) && Object.keys(value).join() === '$ref' ? undefined : withoutMasks(value);
