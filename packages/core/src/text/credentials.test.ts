@@ -27,7 +27,7 @@ test.each([
 test('ordinary fields and the names of secrets stay', () => {
   const text =
     '{"key":"a","author":"b","nextPageToken":"c","max_tokens":5,"fields":["password","email"],"token":"[secret T]",' +
-    '"usage":{"tokens":{"input":4096}},"passwordChangedAt":"2020","pass":2,"shipping":"b","inside":"c"}';
+    '"usage":{"tokens":{"input":4096}},"passwordChangedAt":"2020","pass":2,"shipping":"b","jwt":{"$ref":"k"}}';
   expect(maskCredentials(text)).toBe(text);
 });
 

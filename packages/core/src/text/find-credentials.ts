@@ -162,6 +162,8 @@ class Search {
 
   /** The name of the credential that the next value is, or is a part of. */
   #credentialAhead(): string | undefined {
+    // An argument that refers to a key has only that key's name.
+    if (this.#name === '$ref') return undefined;
     const level = this.#levels.at(-1);
     const name = this.#name === 'value' ? level?.label : this.#name;
     return this.#credentialNamed(name, level) ?? level?.credential;
