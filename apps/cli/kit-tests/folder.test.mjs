@@ -34,6 +34,10 @@ test('a Python helper among the functions is left out, as by a deploy', async ()
   assert.equal((await call('export default () => 1', undefined, helper)).result, 1);
 });
 
+test('a test gets the credentials in a result', async () => {
+  assert.deepEqual((await call("export default () => ({ token: 'a' })")).result, { token: 'a' });
+});
+
 test('a failed segment commits nothing, and a retry repeats it with the same key', async () => {
   const keys = [];
   function check({ key }, cloud) {

@@ -227,7 +227,8 @@ class TestFolder {
   }
 
   async #record(run: RunOrId): Promise<RunRecord> {
-    const found = await this.#clock.settle(this.#server.runs.find(idOf(run)));
+    // A test is the caller of its runs, and so gets their results whole.
+    const found = await this.#clock.settle(this.#server.runs.findStored(idOf(run)));
     const detail = `This test has no run ${idOf(run)}.`;
     return found ?? accepted(fail({ type: 'invocation-not-found', detail }));
   }

@@ -1,6 +1,6 @@
 /**
  * Finds, lists, pins and traces runs, whether they are in the invocation service, on another machine, or
- * in the history. Only `findPast` returns credentials, for a retry.
+ * in the history. Only `findPast` and `findStored` return credentials.
  */
 import type { EventRecord, RunMarks, TraceSummary, RunTotal } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -300,11 +300,12 @@ export class RunDirectory {
   }
 
   async find(id: InvocationId): Promise<RunRecord | undefined> {
-    const run = await this.#findStored(id);
+    const run = await this.findStored(id);
     return run && shownRun(run);
   }
 
-  async #findStored(id: InvocationId): Promise<RunRecord | undefined> {
+  /** Like {@link find}, without masking. No route may return this record. */
+  async findStored(id: InvocationId): Promise<RunRecord | undefined> {
     const run = await this.#findRecord(id);
     return run && this.#withSettlement(this.#withEarlyPin(run));
   }
@@ -629,7 +630,7 @@ export class RunDirectory {
   async findPast(id: InvocationId): Promise<PastRun | null> {
     // Check the table, because only a record from the history says whether the run was accepted.
     const isAccepted = this.#deps.invocations.accepted.table.get(id) !== undefined;
-    const run = await this.#findStored(id);
+    const run = await this.findStored(id);
     if (run === undefined) return null;
     const { retries } = this.#deps.invocations.accepted.store;
     const [newest] = run.retriedBy === undefined ? [] : await retries.familyFrom(run.retriedBy);
@@ -662,7 +663,7 @@ export class RunDirectory {
     const before =
       retryOf === undefined || depth >= RETRIES_READ_MAX
         ? undefined
-        : await this.#findStored(retryOf);
+        : await this.findStored(retryOf);
     return before === undefined
       ? past
       : withCommittedBefore(past, await this.#pastOf(before, depth + 1));
