@@ -13,6 +13,7 @@ import {
 } from './fetch-blob.ts';
 import { decodeForm, encodeForm, FormData } from './fetch-form.ts';
 import type { Headers } from './fetch-headers.ts';
+import { noteData } from './data-objects.ts';
 
 const { URLSearchParams } = globalThis;
 
@@ -163,7 +164,8 @@ export class Body {
 
   async json(): Promise<unknown> {
     const text = textOfContent(await this.#take());
-    return JSON.parse(text);
+    // The test kit and the Lab share their realm, and so leave `JSON.parse` as it is.
+    return noteData(JSON.parse(text), text);
   }
 
   async bytes(): Promise<Uint8Array> {
