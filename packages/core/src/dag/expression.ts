@@ -84,7 +84,7 @@ export const COMPARISONS: ReadonlyMap<string, (left: unknown, right: unknown) =>
 
 type Comparison = Extract<Expression, { kind: 'comparison' }>;
 
-const isPresenceTest = ({ left, right }: Comparison): boolean =>
+export const isPresenceTest = ({ left, right }: Comparison): boolean =>
   [left, right].some((side) => side.kind === 'constant' && isNothing(side.value));
 
 /** The remedy for two values that cannot be compared; `undefined` if they can. */

@@ -32,20 +32,20 @@ export interface WaitAnswers {
 }
 
 /** `truth` is a test without a comparison, and `carried` a value that travels along an edge. */
-type Use = Omit<AskedValue, 'kind'> & { readonly kind: AskedValue['kind'] | 'truth' | 'carried' };
+export type Use = Omit<AskedValue, 'kind'> & {
+  readonly kind: AskedValue['kind'] | 'truth' | 'carried';
+};
 
-function useOf(
-  names: readonly string[],
+const useOf = (
+  [root, ...path]: readonly string[],
   kind: Use['kind'],
   choices: readonly string[] = [],
-): Use[] {
-  const [root, ...path] = names;
-  // A form has no fields for array elements or `length`, so the path is cut there.
-  const end = path.findIndex((name) => /^(?:\d+|length)$/u.test(name));
-  if (root !== 'result') return [];
-  return [
-    end < 0 ? { path, kind, choices } : { path: path.slice(0, end), kind: 'carried', choices: [] },
-  ];
+): Use[] => (root === 'result' ? [{ path, kind, choices }] : []);
+
+/** A form has no fields for array elements or `length`, so the path is cut there. */
+function inForm(use: Use): Use {
+  const end = use.path.findIndex((name) => /^(?:\d+|length)$/u.test(name));
+  return end < 0 ? use : { path: use.path.slice(0, end), kind: 'carried', choices: [] };
 }
 
 function comparedUses(side: Expression, other: Expression): Use[] {
@@ -72,7 +72,8 @@ function usesOf(part: Expression, as: 'truth' | 'carried'): Use[] {
   }
 }
 
-function usesIn(text: string, as: 'truth' | 'carried'): Use[] {
+/** The parts of the result that a condition or an edge's value uses, and how. */
+export function usesIn(text: string, as: 'truth' | 'carried'): Use[] {
   const condition = conditionOf(text);
   return condition.about === 'result' ? usesOf(condition.expression, as) : [];
 }
@@ -99,7 +100,7 @@ function answersOf(readers: readonly Reader[]): WaitAnswers {
     ...readers.flatMap(({ parameter, value = 'result' }) =>
       parameter === undefined ? [] : usesIn(value, 'carried'),
     ),
-  ];
+  ].map((use) => inForm(use));
   const outer = new Set(
     uses.flatMap(({ path }) => path.map((_, length) => JSON.stringify(path.slice(0, length)))),
   );
@@ -183,8 +184,8 @@ export function resultPathsIn(text: string): readonly (readonly string[])[] {
 
 /**
  * Whether the wait at this path is a question, and not a plain delay. It is if it has an `answer` or a
- * `prompt`, or if a condition reads a field of its result. Without a `timeout` edge, a question fails when it
- * times out, so that silence is never taken for an answer.
+ * `prompt`, or if a condition reads a field of its result or compares the result with a value. Without a
+ * `timeout` edge, a question fails when it times out, so that silence is never taken for an answer.
  */
 export function isQuestion(top: DagShape, path: string, dagOf: DagOf): boolean {
   const levels = levelsOf(top, path, dagOf);
@@ -193,12 +194,17 @@ export function isQuestion(top: DagShape, path: string, dagOf: DagOf): boolean {
   if ((wait.answer ?? wait.prompt) !== undefined) return true;
   // Each list around the wait puts an index before its fields.
   let lists = 0;
-  const readsField = (when: string | undefined): boolean =>
-    when !== undefined && resultPathsIn(when).some(({ length }) => length > lists);
+  const readsAnswer = (when: string | undefined): boolean =>
+    when !== undefined &&
+    usesIn(when, 'truth').some(
+      ({ path: names, kind }) =>
+        names.length > lists ||
+        (names.length === lists && names.at(-1) !== 'length' && kind !== 'truth' && kind !== 'any'),
+    );
   for (const [dag, { id, each, repeat }] of levels.toReversed()) {
-    if (readsField(repeat?.while)) return true;
+    if (readsAnswer(repeat?.while)) return true;
     if (each !== undefined) lists += 1;
-    if (dag.edges.some(({ from, when }) => from === id && readsField(when))) return true;
+    if (dag.edges.some(({ from, when }) => from === id && readsAnswer(when))) return true;
     if (!sinksOf(dag).includes(id)) break;
   }
   return false;

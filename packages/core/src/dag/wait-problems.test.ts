@@ -67,7 +67,8 @@ test('a wait is a question if it has an answer or a prompt, or if a condition re
     }));
   };
   expect([asks(YES_NO), asks({ wait: { prompt: 'Pay?' } })]).toEqual([true, true]);
-  expect(asks({ wait: {} }, '!result.rejected')).toBe(true);
+  for (const when of ['!result.rejected', "result !== 'no'", 'result !== false'])
+    expect(asks({ wait: {} }, when), when).toBe(true);
   expect(asks({ dag: 'inner' }, '!result.rejected', 'w/inside')).toBe(true);
   expect(asks({ wait: {}, each: 'question' }, '!result[0].rejected', 'w[0]')).toBe(true);
   expect(asks({ wait: {}, each: 'question' }, 'result.length > 0', 'w[0]')).toBe(false);
