@@ -299,6 +299,35 @@ async def main(cloud, how):
     expect((await f.failure({ how: 'early task' })).detail).toContain('Only a part of that work');
   });
 
+  test('work that fails before the return fails the call, unless the function has seen its error', async () => {
+    const source = `import asyncio
+def fail(): raise ValueError("early")
+async def fail_later(): fail()
+async def main(how):
+    import threading
+    from concurrent.futures import ThreadPoolExecutor, wait
+    if how == "thread":
+        thread = threading.Thread(target=fail)
+        thread.start()
+        thread.join()
+    if "pool" in how:
+        future = ThreadPoolExecutor(1).submit(fail)
+        wait([future])
+        if "seen" in how: future.exception()
+    if "task" in how:
+        task = asyncio.create_task(fail_later())
+        await asyncio.wait([task])
+        if "seen" in how: task.exception()
+    if how == "seen by await":
+        await asyncio.gather(asyncio.to_thread(fail), fail_later(), return_exceptions=True)
+    return how`;
+    using f = start(source);
+    for (const how of ['thread', 'pool', 'task'])
+      expect((await f.failure({ how })).detail, how).toContain('ValueError: early');
+    for (const how of ['seen pool', 'seen task', 'seen by await'])
+      expect(await f.result({ how })).toBe(how);
+  });
+
   test('cancel passes failed=True on', async () => {
     const source = 'def main(cloud): cloud.cancel("a", failed=True); cloud.cancel("b")';
     using f = start(source, { answer: () => ({ status: 'done' }) });

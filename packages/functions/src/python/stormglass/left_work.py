@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import sys
 import time
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Callable
 
 from . import outbound, output
 
@@ -22,6 +22,71 @@ _PARTIAL_WORK = (
     "The function returned while work that it had not awaited was writing, and an asyncio task was still "
     "waiting. Only a part of that work would commit. Await the task, or cancel it"
 )
+
+# The errors of this call's threads.
+_errors: list[BaseException] = []
+# This call's failed pool futures whose errors no code has retrieved.
+_futures: set[Any] = set()
+# This call's tasks that are running, or that have failed.
+_tasks: set[Any] = set()
+
+
+def _patch_threading(threading: Any) -> None:
+    report = threading.excepthook
+
+    def take(failed: Any) -> None:
+        if failed.thread.daemon or failed.exc_type is SystemExit:
+            report(failed)
+        else:
+            _errors.append(failed.exc_value)
+
+    threading.excepthook = take
+
+
+def _patch_futures(base: Any) -> None:
+    set_exception = base.Future.set_exception
+
+    def note_failure(future: Any, exception: BaseException) -> None:
+        # A callback, such as that of `asyncio.to_thread`, takes over the error.
+        if not future._done_callbacks:
+            _futures.add(future)
+        set_exception(future, exception)
+
+    def retrieving(method: Callable[..., Any]) -> Callable[..., Any]:
+        def retrieve(future: Any, *given: object, **named: object) -> Any:
+            try:
+                return method(future, *given, **named)
+            finally:
+                _futures.discard(future)
+
+        return retrieve
+
+    base.Future.set_exception = note_failure
+    for name in ("result", "exception", "cancel"):
+        setattr(base.Future, name, retrieving(getattr(base.Future, name)))
+
+
+def _patch_tasks(events: Any) -> None:
+    create_task = events.BaseSelectorEventLoop.create_task
+
+    def forget_unless_failed(task: Any) -> None:
+        if not task._log_traceback:
+            _tasks.discard(task)
+
+    def create_and_follow(loop: object, *given: object, **named: object) -> Any:
+        task = create_task(loop, *given, **named)
+        _tasks.add(task)
+        task.add_done_callback(forget_unless_failed)
+        return task
+
+    events.BaseSelectorEventLoop.create_task = create_and_follow
+
+
+PATCHES: dict[str, Callable[[Any], None]] = {
+    "threading": _patch_threading,
+    "concurrent.futures._base": _patch_futures,
+    "asyncio.selector_events": _patch_tasks,
+}
 
 
 def _threads() -> set[Any]:
@@ -47,10 +112,11 @@ class LeftWork:
     def __init__(self, wire: Wire) -> None:
         self._wire = wire
         self._earlier_threads = _threads()
-        # The number of writes, the loop's timers and its tasks at the time of the return.
+        # The number of writes and the loop's timers at the time of the return.
         self._writes: int | None = None
         self._early_timers: list[Any] = []
-        self._tasks: set[Any] = set()
+        for of_earlier_call in (_errors, _futures, _tasks):
+            of_earlier_call.clear()
 
     def note_return(self, loop: Any) -> None:
         if self._writes is not None:
@@ -58,34 +124,20 @@ class LeftWork:
         self._writes = self._wire.writes
         if loop is not None and not loop.is_closed():
             self._early_timers = list(loop._scheduled)
-            self._tasks = sys.modules["asyncio"].all_tasks(loop)
 
     def finish(self, loop: Any) -> None:
         """Raises what the work has raised."""
         self.note_return(loop)
-        errors: list[BaseException] = []
-        threading: Any = sys.modules.get("threading")
-        if threading is None:
+        if "threading" not in sys.modules:
             return
-        hook = threading.excepthook
-
-        def take(failed: Any) -> None:
-            if failed.thread.daemon or failed.exc_type is SystemExit:
-                hook(failed)
-            else:
-                errors.append(failed.exc_value)
-
-        threading.excepthook = take
-        try:
-            waiting: set[Any] = set()
-            if loop is not None and not loop.is_closed() and sys.modules["asyncio"].all_tasks(loop):
-                waiting = loop.run_until_complete(self._run_tasks(loop))
-            while self._is_thread_at_work():
-                time.sleep(_POLL_S)
-        finally:
-            threading.excepthook = hook
+        waiting: set[Any] = set()
+        if loop is not None and not loop.is_closed() and sys.modules["asyncio"].all_tasks(loop):
+            waiting = loop.run_until_complete(self._run_tasks(loop))
+        while self._is_thread_at_work():
+            time.sleep(_POLL_S)
         # As with a rejection in JavaScript, only an error that nobody has retrieved counts.
-        errors += [task.exception() for task in self._tasks if task.done() and task._log_traceback]
+        errors = [*_errors, *(future.exception() for future in list(_futures))]
+        errors += [task.exception() for task in list(_tasks) if task.done() and task._log_traceback]
         if errors:
             raise errors[0]
         if waiting and self._wire.writes != self._writes:
@@ -118,7 +170,6 @@ class LeftWork:
         """Returns the tasks that wait for nothing but each other and early timers."""
         asyncio = sys.modules["asyncio"]
         while tasks := asyncio.all_tasks(loop) - {asyncio.current_task()}:
-            self._tasks |= tasks
             was_at_work = self._is_loop_at_work(loop)
             await asyncio.sleep(_POLL_S if was_at_work and not loop._ready else 0)
             if not was_at_work and not self._is_loop_at_work(loop):
