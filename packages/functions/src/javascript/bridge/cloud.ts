@@ -24,7 +24,14 @@ import { lattice } from './lattice.ts';
 import { noteCloud, takeLine } from './lines.ts';
 import { ask, KEY_LENGTH_MAX, listKeys, query } from './listings.ts';
 import { operandOf } from './operand.ts';
-import { isCount, isOptions, type Options, optionsOf, refuseOptions } from './options.ts';
+import {
+  isCount,
+  isOptions,
+  type Options,
+  optionsOf,
+  refuseOptions,
+  unlessIndex,
+} from './options.ts';
 import {
   Bytes,
   ErrorConstructor,
@@ -107,11 +114,8 @@ function isWithPrevious(slot: number): boolean {
   return false;
 }
 
-/** Other values than options pass, since `keys.map(cloud.get)` adds an index. */
 function operationOfGet(slot: number, options: unknown): 'get' | 'get-too' | 'get-shared' {
-  const shared = isOptions(options)
-    ? optionsOf('cloud.get', options, 'shared')['shared']
-    : undefined;
+  const shared = optionsOf('cloud.get', options, 'shared')['shared'];
   if (shared !== undefined && typeof shared !== 'boolean')
     throw new TypeErrorConstructor('cloud.get: shared must be true or false.');
   if (shared === true) return 'get-shared';
@@ -385,9 +389,7 @@ function resume(slot: number, id: unknown, node: unknown, value: unknown): Promi
 
 function cancel(slot: number, id: unknown, options: unknown): Promise<unknown> {
   const run = runOf('cloud.cancel', id);
-  // `ids.map(cloud.cancel)` passes an index.
-  const takesFailed =
-    isOptions(options) && optionsOf('cloud.cancel', options, 'failed')['failed'] === true;
+  const takesFailed = optionsOf('cloud.cancel', options, 'failed')['failed'] === true;
   return sendRequest(
     slot,
     'cancel',
@@ -503,11 +505,12 @@ export function makeCloud(
     id,
     invocation: invocationAt(slot, id, callOrigin),
     lattice,
-    get: (keys: unknown, options?: unknown) => get(slot, takeLine(ownGet), keys, options),
-    siblings: (key: unknown, options?: unknown) => {
+    get: (keys: unknown, options?: unknown, mapped?: unknown) =>
+      get(slot, takeLine(ownGet), keys, unlessIndex(options, mapped)),
+    siblings: (key: unknown, options?: unknown, mapped?: unknown) => {
       const line = takeLine(ownSiblings);
       checkKey('cloud.siblings', key);
-      refuseOptions('cloud.siblings', options);
+      refuseOptions('cloud.siblings', unlessIndex(options, mapped));
       return sendRequest(
         slot,
         isWithPrevious(slot) ? 'siblings-too' : 'siblings',
@@ -526,27 +529,28 @@ export function makeCloud(
       update(slot, takeLine(ownUpdate), key, change, options),
     putIfAbsent: (key: unknown, value: unknown, options?: unknown) =>
       putIfAbsent(slot, takeLine(ownPutIfAbsent), key, value, options),
-    expiresAt: (key: unknown, options?: unknown) => {
+    expiresAt: (key: unknown, options?: unknown, mapped?: unknown) => {
       const line = takeLine(ownExpiresAt);
       checkKey('cloud.expiresAt', key);
-      refuseOptions('cloud.expiresAt', options);
+      refuseOptions('cloud.expiresAt', unlessIndex(options, mapped));
       return sendRequest(slot, 'get-expiry', texts(key), readOne, line);
     },
-    delete: (key: unknown, options?: unknown) => {
+    delete: (key: unknown, options?: unknown, mapped?: unknown) => {
       const line = takeLine(ownDelete);
       checkKey('cloud.delete', key);
-      refuseOptions('cloud.delete', options);
+      refuseOptions('cloud.delete', unlessIndex(options, mapped));
       return sendRequest(slot, 'delete', texts(key), readNothing, line);
     },
     merge: (key: unknown, value: unknown, options?: unknown) =>
       merge(slot, takeLine(ownMerge), key, value, options),
     flush: (options?: unknown) => {
-      refuseOptions('cloud.flush', options);
+      // `.then(cloud.flush)` passes any value.
+      if (isOptions(options)) refuseOptions('cloud.flush', options);
       return sendRequest(slot, 'flush', texts(), readNothing);
     },
     commit: (options?: unknown) => {
       const line = takeLine(ownCommit);
-      refuseOptions('cloud.commit', options);
+      if (isOptions(options)) refuseOptions('cloud.commit', options);
       return askOrThrow(slot, 'commit', texts(), line);
     },
     invoke: (name: unknown, values: unknown = {}, options?: unknown) => {
@@ -561,15 +565,16 @@ export function makeCloud(
       return send(slot, line, to, message);
     },
     recv: (options: unknown) => receive(slot, options),
-    sleep: (delayMs: unknown, options?: unknown) => {
-      refuseOptions('cloud.sleep', options);
+    sleep: (delayMs: unknown, options?: unknown, mapped?: unknown) => {
+      refuseOptions('cloud.sleep', unlessIndex(options, mapped));
       return sleep(slot, delayMs);
     },
     resume: (run: unknown, node: unknown, value?: unknown) => resume(slot, run, node, value),
-    cancel: (run: unknown, options?: unknown) => cancel(slot, run, options),
+    cancel: (run: unknown, options?: unknown, mapped?: unknown) =>
+      cancel(slot, run, unlessIndex(options, mapped)),
     resumeUrl: (node: unknown) => resumeUrl(slot, node),
-    watch: (keys: unknown, options?: unknown) => {
-      refuseOptions('cloud.watch', options);
+    watch: (keys: unknown, options?: unknown, mapped?: unknown) => {
+      refuseOptions('cloud.watch', unlessIndex(options, mapped));
       return watch(slot, keys);
     },
     // Most calls never ask for it.

@@ -36,9 +36,16 @@ export function optionsOf(call: string, options: unknown, first: string, second?
   return options;
 }
 
-/** For a method without options. Other values pass, since `keys.map(cloud.delete)` adds an index. */
+/** Drops the index that `keys.map(cloud.get)` passes in place of options, before the list itself. */
+export const unlessIndex = (options: unknown, mapped: unknown): unknown =>
+  mapped === undefined ? options : undefined;
+
+/** For a method without options. */
 export function refuseOptions(call: string, options: unknown): void {
-  const name = isOptions(options) ? keysOf(options)[0] : undefined;
+  if (options === undefined || options === null) return;
+  if (!isOptions(options))
+    throw new TypeErrorConstructor(`${call} got one argument too many; it takes no options.`);
+  const name = keysOf(options)[0];
   if (name !== undefined)
     throw new TypeErrorConstructor(`${call} has no option ${name}; it takes no options.`);
 }

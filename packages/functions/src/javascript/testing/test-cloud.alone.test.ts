@@ -145,6 +145,9 @@ test.each([
   [(cloud) => cloud.update('k', () => 1, { ex: 1 }), 'it takes { ttlMs, keepTtl }.'],
   [(cloud) => cloud.start('f', {}, { delayMs: 1 }), 'has no option delayMs; it takes { at }.'],
   [(cloud) => cloud.recv({ timeout: 1 }), 'has no option timeout'],
+  [(cloud) => cloud.get('k', 0), 'cloud.get: the options must be an object, { shared }.'],
+  [(cloud) => cloud.cancel('run', true), 'cloud.cancel: the options must be an object'],
+  [(cloud) => cloud.merge('k', cloud.lattice.counter(1), 60), 'one argument too many'],
   [(cloud) => cloud.get('k', { type: 'json' }), 'cloud.get has no option type'],
 ])('%s throws instead of ignoring the option', async (call, message) => {
   const cloud = testCloud();
