@@ -69,7 +69,6 @@ test('a route of Next.js has a function for each method', async () => {
     export async function POST(cloud, request) {
       return Response.json([await request.json(), typeof cloud.get]);
     }`,
-    AS_FETCH,
   );
   expect(await call(at('GET'))).toMatchObject(
     json(['7', '7', '1', { name: 'seen', value: 'a b' }]),
@@ -88,7 +87,6 @@ test('a route of Next.js has a function for each method', async () => {
 test('the only function of a route answers at an endpoint for another method', async () => {
   const { call } = await built(
     'export const GET = async (request) => Response.json(await request.json())',
-    AS_FETCH,
   );
   const posted = at('POST', '/shop/7', { body: '1' });
   expect(await call({ ...posted, routeKey: 'POST /shop/{id}' })).toMatchObject(json(1));
@@ -107,7 +105,6 @@ test('next/server and next/headers work without the package', async () => {
       return response;
     }
     export const POST = (request) => NextResponse.redirect(new URL('/in', request.url));`,
-    AS_FETCH,
   );
   expect(await call(at('GET'))).toMatchObject({
     ...json(['shop.test', 'a b']),
@@ -152,12 +149,12 @@ test.each([
   'const word = WORD; addEventListener("fetch", (event) => event.respondWith(Response.json(word)))',
   'if (import.meta.main) Deno.serve({ port: 1 }, () => Response.json(Deno.env.get("WORD"))); export {}',
   'Bun.serve({ fetch() { throw new Error(Bun.env.WORD) }, error: (e) => Response.json(e.message) })',
+  'export const onRequestPost = () => 1, onRequest = ({ env }) => Response.json(env.WORD)',
 ])('it answers with its variable: %s', async (source) => {
   expect(await (await built(source)).call(at('GET'))).toMatchObject(json('tea'));
 });
 
 test.each([
-  'export const onRequestPost = () => 1, onRequest = ({ env }) => Response.json(env.WORD)',
   'export default (request, env) => Response.json(request.headers.has("host") && env.WORD)',
 ])('with its form stated, it answers with its variable: %s', async (source) => {
   expect(await (await built(source, AS_FETCH)).call(at('GET'))).toMatchObject(json('tea'));
@@ -195,7 +192,6 @@ test('what a streaming handler of Lambda writes is its response', async () => {
     out.write('["' + context.functionName);
     setTimeout(() => out.end('"]'), 1);
   })`,
-    { form: 'lambda' },
   );
   expect(await call(at('GET'))).toEqual({
     statusCode: 201,

@@ -16,6 +16,8 @@ const GOOGLE = "const ff = require('@google-cloud/functions-framework');";
 const AZURE = "import { app } from '@azure/functions';";
 
 test.each([
+  ['fetch', 'export const GET = () => new Response(), POST = () => 1'],
+  ['lambda', 'export const lambdaHandler = awslambda.streamifyResponse(async (event, out) => 1)'],
   ['lambda', 'exports.handler = (e) => e.httpMethod ?? e.requestContext.http.method'],
   ['lambda', 'exports.handler = (req) => req.body.text()'],
   ['lambda', 'exports.handler = toLambda((req, res) => res.send(1))'],
@@ -48,7 +50,6 @@ test.each([
   ['fetch', 'export default async (req) => Response.json(await req.json())'],
   ['fetch', 'export default (request) => new Response(request.body)'],
   ['fetch', 'export default async (request, context) => new Response(request.url)'],
-  ['fetch', 'export const GET = () => new Response(), POST = () => 1'],
   ['openwhisk', 'function main({ name }) {}'],
   ['openwhisk', 'const act = (params) => params.name; exports.main = act'],
   ['google', 'exports.hello = (req, res) => res.send(1)'],

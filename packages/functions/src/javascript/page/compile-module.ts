@@ -82,7 +82,7 @@ function evaluatorOfScript(javascript: string, program: Program, fileName: strin
 function parse(javascript: string): Result<SourceModule> {
   const program = parseModule(javascript);
   if (!program.ok) return program;
-  const module = { source: javascript, javascript, program: program.value };
+  const module = { source: javascript, javascript, program: program.value, isTypeScript: false };
   const refused = refuseImports(module);
   return refused.ok ? succeed(module) : refused;
 }

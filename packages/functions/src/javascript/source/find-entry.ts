@@ -90,6 +90,12 @@ export function functionOf(value: Value, exports: ModuleExports, depth = 0): Val
   return [...returned, ...first, ...given.toReversed()].find(hasOwnParameters) ?? found;
 }
 
+/** Whether `awslambda.streamifyResponse` has made the value, which registers it as a Lambda handler. */
+export function isStreamingHandler(value: Value | undefined, exports: ModuleExports): boolean {
+  const made = value && exports.follow(value).node;
+  return made?.type === 'CallExpression' && keyOf(made.callee) === 'streamifyResponse';
+}
+
 const isReturn = (node: AnyNode) => node.type === 'ReturnStatement';
 
 const hasOwnParameters = ({ node }: Value): boolean =>
@@ -156,7 +162,7 @@ function plainOf(
   if (value === undefined) return refuse(NO_ENTRY);
   const { node, module } = functionOf(value, exports);
   if (!isFunctionNode(node)) return refuse(notAFunction(name, value), value);
-  const signature = readSignature(node, module.source);
+  const signature = readSignature(node, module);
   if (!signature.ok) return fail({ ...signature.failure, file: module.file });
   return succeed({
     ...signature.value,
@@ -247,8 +253,7 @@ export function isHandler(
   exports: ModuleExports,
 ): boolean {
   if (name === 'handler' || value === undefined) return true;
-  const { node: made } = exports.follow(value);
-  if (made.type === 'CallExpression' && keyOf(made.callee) === 'streamifyResponse') return true;
+  if (isStreamingHandler(value, exports)) return true;
   if (isWhole(name) || isUnexported) return false;
   const { node } = functionOf(value, exports);
   if (!isFunctionNode(node)) return /handler$/iu.test(name);

@@ -22,6 +22,7 @@ import {
   handlerOf,
   isCloud,
   isHandler,
+  isStreamingHandler,
   isWhole,
   listed,
   type NamedEntry,
@@ -160,18 +161,20 @@ function formsOf(
 ): readonly FunctionForm[] {
   const { value } = chosen;
   const name = isWhole(chosen.name) ? 'default' : chosen.name;
+  const saved = named.saved?.form;
   if (name === 'fetch') return ['fetch'];
+  if (ROUTE_NAME.test(name)) return saved === 'ports' ? ['fetch', 'ports'] : ['fetch'];
   if (isExpressApp(value, exports)) return ['google'];
   const own = ownOf(value, exports);
   const shape = own && shapeOf(own, exports);
-  const saved = named.saved?.form;
   const mayBeHandler = isHandler(chosen, exports);
   const ofLambda: readonly FunctionForm[] = readsFormat1(shape, modules, saved === 'lambda')
     ? ['lambda-1.0', 'lambda']
     : ['lambda'];
+  if (isStreamingHandler(value, exports)) return ofLambda;
   if (shape === undefined) {
     if (mayBeHandler) return ofLambda;
-    return [(value && formOfObject(value, exports)) ?? (ROUTE_NAME.test(name) ? 'fetch' : 'ports')];
+    return [(value && formOfObject(value, exports)) ?? 'ports'];
   }
   const fitting = platformsFitting(name, shape);
   if (name === 'handler') {

@@ -51,10 +51,7 @@ export const ROUTE_NAME =
 export function platformsFitting(name: string, shape: Shape): readonly FunctionForm[] {
   const { count, first, second, isFirstDestructured } = shape;
   const fitting: readonly (readonly [FunctionForm, boolean])[] = [
-    [
-      'fetch',
-      ROUTE_NAME.test(name) || count === 0 || (REQUEST.test(first) && !RESPONSE.test(second)),
-    ],
+    ['fetch', count === 0 || (REQUEST.test(first) && !RESPONSE.test(second))],
     ['google', RESPONSE.test(second) || /^(?:context|callback)$/u.test(second)],
     ['openfaas', CONTEXT.test(second) || (first === 'context' && second === 'callback')],
     ['azure', CONTEXT.test(first)],
@@ -79,7 +76,7 @@ const PASSES_REQUEST_ON =
  */
 export function isInDoubt(name: string, shape: Shape): boolean {
   const { count, first, second, isFirstDestructured, ofFirst, text } = shape;
-  if (ROUTE_NAME.test(name) || CONTEXT.test(first)) return true;
+  if (CONTEXT.test(first)) return true;
   if (name === 'main' && count === 1)
     return isFirstDestructured || /^(?:params?|parameters|args|msg)$/u.test(first);
   if (!REQUEST.test(first))

@@ -25,6 +25,7 @@ export interface SourceModule {
   /** Has every token at its place in `source`. */
   readonly javascript: string;
   readonly program: Program;
+  readonly isTypeScript: boolean;
 }
 
 export const blank = (text: string): string =>
@@ -63,11 +64,14 @@ function withoutTypeImports(javascript: string, program: Program): string {
   return text;
 }
 
-function parsed({ source, project }: SourceText, text: string): Result<SourceModule> {
+function parsed({ source, project, language }: SourceText, text: string): Result<SourceModule> {
   // A script runs inside a function, where a first line with `#!` is no comment.
   const javascript = text.replace(/^#!/u, '//');
   const program = parseModule(javascript, project !== undefined);
-  return program.ok ? succeed({ source, javascript, program: program.value }) : program;
+  const isTypeScript = language === 'typescript';
+  return program.ok
+    ? succeed({ source, javascript, program: program.value, isTypeScript })
+    : program;
 }
 
 function parseTypeScript(input: SourceText, stripTypes: StripTypes): Result<SourceModule> {
