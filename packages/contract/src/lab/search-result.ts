@@ -121,6 +121,8 @@ const coverage = z.object({
   runsWithoutData: z.array(z.object({ target: z.string(), keys: z.array(z.string()) })).optional(),
   /** The keys and prefixes that a run has looked for, spelt as in `absentKeys`. */
   readKeys: z.array(z.string()).optional(),
+  /** The functions and DAGs that have written in some interleaving. */
+  writers: z.array(z.string()).optional(),
   /**
    * The runs that never wrote, and either never read or always answered with a status of 400 or more,
    * each with its result.

@@ -131,6 +131,9 @@ export class CoverageTally {
         new Set([...this.#lookedUp.values()].flatMap((keys) => [...keys])),
         KEYS_LISTED_MAX,
       ),
+      writers: allRuns(experiment).flatMap((run) =>
+        this.#writingRuns.has(run.name) ? targetName(run) : [],
+      ),
       idleRuns: allRuns(experiment).flatMap((run) => {
         const hasRead = this.#lookedUp.has(run.name) && this.#accepting.has(run.name);
         return hasRead || this.#writingRuns.has(run.name)

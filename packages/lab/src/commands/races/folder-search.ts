@@ -127,14 +127,23 @@ export async function searchFolder(
       .filter((other) => disturbs(one, other) || disturbs(other, one))
       .map((other) => [one, other] as const),
   );
-  // Two runs that only read cannot race, so a reader's verdict is that against its writers.
-  for (const one of alone)
-    if (writtenBy(one).length > 0 || !pairs.some((pair) => pair.includes(one)))
-      answers.push({ subject: one.subject, ...one.verdict });
+  const ofPairs: (Searched & { readonly subject: string })[] = [];
   for (const [one, other] of pairs) {
     const subject = `${one.subject} and ${other.subject}`;
     const searched = await tried(subject, one.call, other.call);
-    if (searched !== undefined) answers.push({ subject, ...searched.verdict });
+    if (searched !== undefined) ofPairs.push({ subject, ...searched });
   }
-  return answers;
+  const writers = new Set(
+    [...alone, ...ofPairs].flatMap(({ coverages }) =>
+      coverages.flatMap((one) => one.writers ?? []),
+    ),
+  );
+  // Two runs that only read cannot race, so a reader's verdict is that against its writers.
+  const judged = alone.filter(
+    (one) => writers.has(one.call.name) || !pairs.some((pair) => pair.includes(one)),
+  );
+  return [
+    ...answers,
+    ...[...judged, ...ofPairs].map(({ subject, verdict }) => ({ subject, ...verdict })),
+  ];
 }

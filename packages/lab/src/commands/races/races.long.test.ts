@@ -242,6 +242,14 @@ test('without arguments, finds rivals and inputs in the folder, and names what i
   expect(await shop.races()).toEqual(says(1, 'functions/buy and functions/refill\n  Lost'));
 });
 
+test('without arguments, a function that writes only beside a rival has no verdict against itself', async () => {
+  const shop = folderOf({
+    'functions/buy.js': fn(`if (await cloud.get('stock')) await cloud.put('sold', 1);`),
+    'functions/restock.js': fn(`await cloud.put('stock', 5);`),
+  });
+  expect(await shop.races()).toEqual(says(4, /^functions\/buy\n/mu));
+});
+
 describe('the level of a search', () => {
   const quiz = {
     'functions/ask.js': fn(
