@@ -2,7 +2,7 @@
  * The commands of docs/reference/cli.md against a real server. Rules for folders are tested beside their
  * code.
  */
-import { readFileSync, renameSync, rmSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as sdk from '@stormglass/client';
 import { ApiDriver } from '../drivers/api-driver.ts';
@@ -345,6 +345,28 @@ test('export replaces no edit that was never deployed, and --prune nothing of ot
   writeFiles(folder, SHOP);
   expect(await run('export', folder)).toMatchObject({ code: 0 });
   expect(readFileSync(join(folder, 'lib/money.ts'), 'utf8')).toContain('Math.round');
+
+  // Removing a setting is an edit too.
+  const limited = { 'dags/limited.json': { ...dag, timeoutMs: 5_000 } };
+  const settings = { functions: { label: { env: { UNIT: '¢', MORE: '1' }, timeoutMs: 900 } } };
+  writeFiles(folder, { ...limited, 'stormglass.json': settings });
+  await run('deploy', folder);
+  for (const label of [
+    { env: settings.functions.label.env },
+    { env: { UNIT: '¢' }, timeoutMs: 900 },
+  ]) {
+    writeFiles(folder, { 'dags/limited.json': dag, 'stormglass.json': { functions: { label } } });
+    expect((await run('export', folder)).stderr).toMatch(
+      /^(?=[^]*limited\.json)(?=[^]*stormglass\.json)/u,
+    );
+  }
+
+  await run('export', bundle);
+  await run('deploy', other);
+  expect(await run('export', bundle)).toMatchObject({ code: 0 });
+  writeFileSync(bundle, readFileSync(bundle, 'utf8').replace('Math.round', 'Math.floor'));
+  expect((await run('export', bundle)).stderr).toContain('that the server has never had');
+  rmSync(bundle);
 
   await run('put', 'order:1', '1');
   await run('export', bundle, '--data');

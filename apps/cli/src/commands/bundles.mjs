@@ -102,7 +102,8 @@ export async function exportSpace({ server, operands: [path = ''], options }) {
     });
   if (isBundle) {
     const loss =
-      !options.force && lossInBundle(new FolderReader(dirname(path)), basename(path), bundle);
+      !options.force &&
+      (await lossInBundle(server, new FolderReader(dirname(path)), basename(path), bundle));
     if (loss) throw wouldLose(`${path} ${loss}.`);
     const { folder, blobs } = blobsBeside(path, bundle.functions);
     const reader = new FolderReader(folder);

@@ -5,11 +5,13 @@ import { EXIT_CODES, failureOf } from '../base/command-failure.mjs';
 import { isObject } from '../base/user-text.mjs';
 import {
   BUNDLE_FORMAT,
+  entryPathsOf,
   functionAt,
   LISTS,
   MANIFEST_FILE,
   SETTINGS_FILE,
 } from '../folder/folder-layout.mjs';
+import { withoutDefaults } from '../folder/plan-folder.mjs';
 import { holds } from '../folder/write-folder.mjs';
 
 /**
@@ -22,6 +24,9 @@ import { holds } from '../folder/write-folder.mjs';
 
 /** The settings that say where a folder keeps a function, which no version has. */
 const OF_FOLDER = new Set(['main', 'include', 'exclude', 'project', 'hashes']);
+/** The settings that an export states although no folder needs to. */
+const DERIVED = new Set(['form', 'export', 'packages', 'locked']);
+const KEY = 'the key ';
 const PINNED = /^([\w@/.-]+)\s*==\s*([\w.+!-]+)/u;
 
 /**
@@ -96,6 +101,18 @@ function attempt(read) {
 }
 
 /**
+ * Whether two definitions have the same values in these fields. A stated default equals none.
+ *
+ * @param {readonly string[]} fields
+ * @param {Record<string, unknown>} one
+ * @param {Record<string, unknown>} other
+ */
+function agreeIn(fields, one, other) {
+  const [a, b] = [withoutDefaults(one), withoutDefaults(other)];
+  return fields.every((field) => isDeepStrictEqual(a[field], b[field]));
+}
+
+/**
  * A file leaves out defaults that an export states, so the server compares it with what it has now.
  *
  * @param {Export} from
@@ -116,15 +133,14 @@ async function isSavedDefinition({ server, reader }, file, planned) {
   );
   if (isCurrent || list !== 'dags') return isCurrent;
   const own = { edges: [], ...local, name };
-  return hasVersion(server, `dags/${name}`, (version) =>
-    Object.entries(own).every(
-      ([field, value]) => field === '$schema' || isDeepStrictEqual(value, version[field]),
-    ),
-  );
+  // The studio adds a layout, so a file without one has not removed it.
+  const { layout: _layout, ...exported } = withoutDefaults(JSON.parse(planned));
+  const fields = Object.keys({ ...exported, ...own }).filter((field) => field !== '$schema');
+  return hasVersion(server, `dags/${name}`, (version) => agreeIn(fields, own, version));
 }
 
 /**
- * Each function's settings that the export changes must be those of one of its versions.
+ * Each function's settings that the export changes or adds must be those of one of its versions.
  *
  * @param {Export} from
  * @param {string} planned
@@ -133,13 +149,33 @@ async function areSavedSettings({ server, reader, bundle }, planned) {
   // Writing the file drops its comments.
   if (/\/[/*]/u.test(reader.text(SETTINGS_FILE).replaceAll(/"(?:[^"\\]|\\.)*"/gu, '')))
     return false;
-  const next = JSON.parse(planned).functions;
+  const { functions: next, ...ofAll } = JSON.parse(planned);
   for (const { name } of bundle.functions) {
-    const changed = Object.entries(reader.objectAt(SETTINGS_FILE, ['functions', name])).filter(
+    const local = reader.objectAt(SETTINGS_FILE, ['functions', name]);
+    const isInFolder =
+      'main' in local || entryPathsOf(name).some((path) => reader.kindOf(path) === 'file');
+    const exported = isInFolder ? (next[name] ?? {}) : {};
+    const lacked = Object.keys(exported).filter(
+      (field) =>
+        field !== 'env' &&
+        !OF_FOLDER.has(field) &&
+        !DERIVED.has(field) &&
+        !(field in local) &&
+        !(field in ofAll),
+    );
+    const variables = reader.objectAt(SETTINGS_FILE, ['functions', name, 'env']);
+    const lackedVariables = Object.keys(exported.env ?? {}).filter(
+      (one) => !Object.hasOwn(variables, one),
+    );
+    const changed = Object.entries(local).filter(
       ([field, value]) => !OF_FOLDER.has(field) && !isDeepStrictEqual(value, next[name]?.[field]),
     );
     /** @param {Version} version its tables also have the entries that all functions share */
     const fits = (version) =>
+      lacked.every((field) => !isDeepStrictEqual(version[field], exported[field])) &&
+      lackedVariables.every(
+        (one) => new Map(Object.entries(version.env ?? {})).get(one) !== exported.env[one],
+      ) &&
       changed.every(([field, value]) => {
         const saved = version[field];
         return isDeepStrictEqual(
@@ -147,7 +183,8 @@ async function areSavedSettings({ server, reader, bundle }, planned) {
           saved,
         );
       });
-    if (changed.length > 0 && !(await hasVersion(server, `functions/${name}`, fits))) return false;
+    const differs = [changed, lacked, lackedVariables].some(({ length }) => length > 0);
+    if (differs && !(await hasVersion(server, `functions/${name}`, fits))) return false;
   }
   return true;
 }
@@ -211,30 +248,49 @@ export async function unsavedAmong(from, planned, files) {
 /**
  * Describes what a file has that the new bundle lacks; `undefined` if it has nothing more.
  *
+ * @param {Server} server
  * @param {FolderReader} reader of the file's folder
  * @param {string} file
  * @param {Record<string, unknown>} bundle
  */
-export function lossInBundle(reader, file, bundle) {
+export async function lossInBundle(server, reader, file, bundle) {
   if (reader.kindOf(file) !== 'file' || reader.sizeOf(file) === 0) return undefined;
   const old = attempt(() => reader.object(file));
   if (typeof old?.['stormglass'] !== 'number') return 'is not a bundle';
-  /** @param {Record<string, unknown>} one */
-  const namesIn = (one) =>
+  const [had, kept] = [contentsOf(old), contentsOf(bundle)];
+  const [first, ...more] = [...had.keys()].filter((name) => !kept.has(name));
+  if (first !== undefined)
+    return `has ${first}${more.length > 0 ? ` and ${more.length} more` : ''}, which this export lacks`;
+  for (const [path, definition] of had) {
+    const next = kept.get(path) ?? {};
+    const changed = Object.keys({ ...definition, ...next }).filter(
+      (field) => !isDeepStrictEqual(definition[field], next[field]),
+    );
+    if (changed.length === 0 || path.startsWith(KEY)) continue;
+    const hasVersions = /^(?:functions|dags)\//u.test(path);
+    if (
+      !hasVersions ||
+      !(await hasVersion(server, path, (one) => agreeIn(changed, definition, one)))
+    )
+      return `has a version of ${path} that the server has never had, or does not keep`;
+  }
+  return undefined;
+}
+
+/**
+ * A bundle's definitions and keys, by the words that name them in a message.
+ *
+ * @param {Record<string, unknown>} bundle
+ */
+const contentsOf = (bundle) =>
+  new Map(
     ['functions', 'dag', 'dags', 'triggers', 'indexes', 'data'].flatMap((list) =>
-      [one[list]]
+      [bundle[list]]
         .flat()
         .filter(isObject)
-        .map(({ name, key }) =>
-          list === 'data'
-            ? `the key ${String(key)}`
-            : `${list.replace(/^dag$/u, 'dags')}/${String(name)}`,
-        ),
-    );
-  const kept = new Set(namesIn(bundle));
-  const [first, ...more] = namesIn(old).filter((name) => !kept.has(name));
-  return (
-    first &&
-    `has ${first}${more.length > 0 ? ` and ${more.length} more` : ''}, which this export lacks`
+        .map((one) => {
+          const path = `${list.replace(/^dag$/u, 'dags')}/${String(one['name'])}`;
+          return /** @type {const} */ ([list === 'data' ? KEY + String(one['key']) : path, one]);
+        }),
+    ),
   );
-}

@@ -53,7 +53,7 @@ const DEFAULT_SETTINGS = new Map([
 ]);
 
 /** @param {Record<string, unknown>} settings */
-const withoutDefaults = (settings) =>
+export const withoutDefaults = (settings) =>
   Object.fromEntries(
     Object.entries(settings).filter(([name, value]) => value !== DEFAULT_SETTINGS.get(name)),
   );
