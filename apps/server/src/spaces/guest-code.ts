@@ -17,16 +17,24 @@ export class GuestCode {
   isAllowedByOwner: () => boolean = () => false;
   readonly #supervisor: Cluster['supervisor'];
   readonly #needsJail: boolean;
+  #lacksJail = false;
 
   constructor({ supervisor }: Cluster, needsJail: boolean) {
     this.#supervisor = supervisor;
     this.#needsJail = needsJail;
+    this.#noteProcesses();
+  }
+
+  /** A worker that is starting has no process yet. While none has one, the last finding holds. */
+  #noteProcesses(): void {
+    const started = this.#supervisor.workers().filter(({ state }) => state !== 'starting');
+    const processes = [...started, ...this.#supervisor.spares()];
+    if (processes.length > 0) this.#lacksJail = processes.some(({ jailed }) => !jailed);
   }
 
   get noJail(): ClassDetail['noJail'] {
-    // A worker that is starting has no process yet.
-    const started = this.#supervisor.workers().filter(({ state }) => state !== 'starting');
-    if ([...started, ...this.#supervisor.spares()].every(({ jailed }) => jailed)) return undefined;
+    this.#noteProcesses();
+    if (!this.#lacksJail) return undefined;
     return process.platform === 'linux' ? 'missing' : 'unsupported';
   }
 
