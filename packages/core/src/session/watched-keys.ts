@@ -25,6 +25,9 @@ const GROUNDS_MAX = 1_000;
 export const groundTagOf = (value: EncodedValue | undefined): string =>
   value === undefined ? '' : tagOfText(value);
 
+/** The tag of a key that a run has listed but not read, and of which it knows only that it exists. */
+export const LISTED_TAG = '*';
+
 /** The first read of a key counts. One key beyond the limit is kept, so that the commit can refuse. */
 export function joinGrounds(
   grounds: WatchGrounds | undefined,
@@ -34,7 +37,8 @@ export function joinGrounds(
   for (const [key, tag] of more) {
     const known = joined ?? grounds;
     const isNew = known?.has(key) !== true && (known?.size ?? 0) <= GROUNDS_MAX;
-    if (isNew || (tag === null && typeof known?.get(key) === 'string'))
+    const had = known?.get(key);
+    if (isNew || (tag === null && typeof had === 'string') || (had === LISTED_TAG && tag !== had))
       (joined ??= new Map(grounds)).set(key, tag);
   }
   return joined ?? grounds ?? new Map();
@@ -51,7 +55,7 @@ export const groundsOf = ({ grounds, writes }: Session): WatchGrounds | undefine
 export function groundsFailure({ grounds }: Session): Failure | undefined {
   if ((grounds?.size ?? 0) <= GROUNDS_MAX) return undefined;
   const detail =
-    `cloud.watch: a run that watches may read ${GROUNDS_MAX} keys, since its watch ends when one ` +
+    `cloud.watch: a run that watches may read or list ${GROUNDS_MAX} keys, since its watch ends when one ` +
     'of them changes. Send large data from another endpoint.';
   return { type: 'value-too-large', detail };
 }

@@ -1,7 +1,7 @@
 /**
  * Ends a watch when a key changes on which its permission may rest (docs/guides/streams.md#watching-keys).
  */
-import { groundTagOf } from '@stormglass/core';
+import { groundTagOf, LISTED_TAG } from '@stormglass/core';
 import type { KeyState } from '@stormglass/runtime';
 
 /** All watches of a key get the same object for a state. */
@@ -15,7 +15,7 @@ function tagOf(state: KeyState): string {
 
 /**
  * Any change of a key that the run has only read ends the watch. A key that it has also written, or that it
- * watches, is expected to change, so only its deletion does.
+ * watches, is expected to change, so only its deletion does. The same holds for one that it has only listed.
  */
 export function groundsListener(
   grounds: ReadonlyMap<string, string | null>,
@@ -26,7 +26,7 @@ export function groundsListener(
   const onState = (state: KeyState): void => {
     const { key, value } = state;
     const read = grounds.get(key);
-    const mayChange = read === null || watched.includes(key);
+    const mayChange = read === null || read === LISTED_TAG || watched.includes(key);
     if (mayChange ? value === undefined && hadValue.has(key) : tagOf(state) !== read) end();
     if (value !== undefined) hadValue.add(key);
   };

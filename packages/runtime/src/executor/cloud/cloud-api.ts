@@ -17,10 +17,12 @@ import {
   joinWatched,
   type Key,
   levelTraits,
+  LISTED_TAG,
   localFailure,
   localName,
   type NodeId,
   type ProtocolStrategies,
+  qualify,
   recordWriter,
   type Row,
   type Session,
@@ -274,7 +276,8 @@ export class CloudApi {
   #withGrounds(session: Session, keys: readonly Key[], found: readonly CapsuleOrAbsent[]): Session {
     const tags = found.values().flatMap((one, index) => {
       const [key = '', shown] = [keys[index], this.#shown(one)];
-      if (session.grounds?.has(key) === true) return [];
+      const known = session.grounds?.get(key);
+      if (known !== undefined && known !== LISTED_TAG) return [];
       return [[key, groundTagOf(shown === 'absent' ? undefined : valueOf(shown))] as const];
     });
     const grounds = joinGrounds(session.grounds, tags);
@@ -511,11 +514,13 @@ export class CloudApi {
       case 'count':
         this.#query(call, request, reply, line);
         break;
-      case 'list':
-        if (levelTraits[call.session.level].validatesAll) this.#query(call, request, reply, line);
-        else if (call.keyOrder === undefined) this.#list(call, request, reply, line);
-        else call.keyOrder.flush(() => this.#list(call, request, reply, line));
+      case 'list': {
+        const listed = call.local.start.stream === undefined ? reply : notingGrounds(call, reply);
+        if (levelTraits[call.session.level].validatesAll) this.#query(call, request, listed, line);
+        else if (call.keyOrder === undefined) this.#list(call, request, listed, line);
+        else call.keyOrder.flush(() => this.#list(call, request, listed, line));
         break;
+      }
       case 'put':
       case 'delete':
         this.#replace(call, request, reply, line);
@@ -982,3 +987,19 @@ const siblingValues = (found: CapsuleOrAbsent | undefined): readonly EncodedValu
   }
   return siblingsOf(found).flatMap(({ value }) => (value === null ? [] : [value]));
 };
+
+/** Adds the keys of a listing to those on which a watch rests, and then replies. */
+const notingGrounds =
+  (call: Call, reply: Reply): Reply =>
+  (answer) => {
+    if (answer.status === 'values') {
+      const tags = answer.values
+        .values()
+        .map(
+          (text) =>
+            [qualify(call.local.space, String(JSON.parse(text ?? '""'))), LISTED_TAG] as const,
+        );
+      call.session = { ...call.session, grounds: joinGrounds(call.session.grounds, tags) };
+    }
+    reply(answer);
+  };
