@@ -23,7 +23,7 @@ import { FolderBundle } from '../folder/read-folder.mjs';
 import { uploadBlobs } from './blobs.mjs';
 import { DRY_RUN, post, printOutcomes, remarksOn, tell } from './send-bundle.mjs';
 import { checkEnvironment } from './environments.mjs';
-import { folderIdOf } from '../folder/project-name.mjs';
+import { folderIdOf, packageNameOf } from '../folder/project-name.mjs';
 import { hostsOf, isExclusive, projectOf } from '../folder/settings.mjs';
 import { withFields } from '../base/user-text.mjs';
 import { remarksOnHosts } from './hosts.mjs';
@@ -60,6 +60,7 @@ async function sendBlobs({ server, options }, { blobs }) {
  */
 function postDeploy(call, bundle, reader, isTrial = false) {
   const { operands, options } = call;
+  const folder = operands[0] ?? '.';
   const project = projectOf(reader);
   const exclusive = isExclusive(reader) || undefined;
   const choices = {
@@ -71,7 +72,8 @@ function postDeploy(call, bundle, reader, isTrial = false) {
     project,
     exclusive,
     takeOver: options['take-over'],
-    folder: project === undefined ? folderIdOf(operands[0] ?? '.') : undefined,
+    // A project that is named after its folder may share that name with an unrelated one.
+    folder: [undefined, packageNameOf(folder)].includes(project) ? folderIdOf(folder) : undefined,
   };
   return post(call, '/bundles', withFields(bundle, choices), isTrial ? { dryRun: 'true' } : {});
 }

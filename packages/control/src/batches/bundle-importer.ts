@@ -42,6 +42,7 @@ import {
   namesBeyond,
   pathsDeployedFrom,
   planRollback,
+  checkOtherFolder,
   checkTakeOver,
   sparedBy,
   takenOverBy,
@@ -369,6 +370,8 @@ export class BundleImporter {
     );
     const named = gone.length === 0 ? undefined : { functions: [], dags: [], triggers: gone };
     const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : named;
+    const ofOtherFolder = await checkOtherFolder(this.#deps, removed, deployer);
+    if (ofOtherFolder !== undefined) return fail(ofOtherFolder);
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
     // Check after planning, so that no save can slip in between, and before reporting the plan's errors,
     // which a conflict may have caused.

@@ -49,6 +49,11 @@ export interface Deployer {
 
 const NAMES_LISTED_MAX = 10;
 
+function listOf(names: readonly string[]): string {
+  const more = names.length - NAMES_LISTED_MAX;
+  return names.slice(0, NAMES_LISTED_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}
+
 /** The other project that owns the name, if any. An exclusive project also owns the names that it shares. */
 function otherProjectOf(
   { project, projects, exclusive }: Deployer,
@@ -98,15 +103,12 @@ export function checkTakeOver(
     updated.filter((path) => isWithheld(deployer, path)),
   );
   if (taken.length === 0) return undefined;
-  const listed = taken
-    .slice(0, NAMES_LISTED_MAX)
-    .map(({ name, project }) => `${name} of the project ${project}`);
-  const more = taken.length > listed.length ? ` and ${taken.length - listed.length} more` : '';
+  const listed = listOf(taken.map(({ name, project }) => `${name} of the project ${project}`));
   return {
     type: 'names-taken',
     names: taken.map(({ name }) => name),
     detail:
-      `The deploy would replace ${listed.join(', ')}${more} with different content, ` +
+      `The deploy would replace ${listed} with different content, ` +
       'so nothing has changed. Rename yours, or deploy with ' +
       '--take-over ("takeOver" in a bundle).',
   };
@@ -172,14 +174,14 @@ export const takenOverBy = (
 ): BundleImported['takenOver'] =>
   unlessEmpty(withProjects(deployer, pathsTakenBy(answer, deployer)));
 
-/** Among the remembered deploys without a project, the names whose last deploy came from this folder. */
-export async function pathsDeployedFrom(
+/** The folder that last deployed each name, among the remembered deploys of a project or of none. */
+async function foldersOfPaths(
   { cluster }: BatchDependencies,
-  folder: string | undefined,
-): Promise<ReadonlySet<string>> {
-  const folders = new Map(
+  project: string | undefined,
+): Promise<ReadonlyMap<string, string | undefined>> {
+  return new Map(
     (await deploysIn(cluster))
-      .filter(({ deploy }) => deploy.project === undefined)
+      .filter(({ deploy }) => deploy.project === project)
       .flatMap(({ deploy }) =>
         pathsOf({
           functions: namesOf(deploy.functions),
@@ -188,7 +190,39 @@ export async function pathsDeployedFrom(
         }).map((path) => [path, deploy.folder] as const),
       ),
   );
+}
+
+/** Among the remembered deploys without a project, the names whose last deploy came from this folder. */
+export async function pathsDeployedFrom(
+  deps: BatchDependencies,
+  folder: string | undefined,
+): Promise<ReadonlySet<string>> {
+  const folders = await foldersOfPaths(deps, undefined);
   return new Set(folders.keys().filter((path) => folders.get(path) === folder));
+}
+
+/**
+ * Refuses to prune what another folder has deployed under the same project name. A deploy names both its
+ * project and its folder if unrelated folders may have that project name.
+ */
+export async function checkOtherFolder(
+  deps: BatchDependencies,
+  removed: Names | undefined,
+  { project, folder, takesOver }: Deployer,
+): Promise<Failure | undefined> {
+  if (!removed || project === undefined || folder === undefined || takesOver === true)
+    return undefined;
+  const folders = await foldersOfPaths(deps, project);
+  const names = pathsOf(removed).filter((path) => (folders.get(path) ?? folder) !== folder);
+  if (names.length === 0) return undefined;
+  return {
+    type: 'names-taken',
+    names,
+    detail:
+      `Pruning would delete ${listOf(names)}, which another folder called ${project} has deployed, ` +
+      'so nothing has changed. If that is another service, give this one a "project" of its own in ' +
+      'stormglass.json. If it is the same, deploy with --take-over ("takeOver" in a bundle).',
+  };
 }
 
 /**

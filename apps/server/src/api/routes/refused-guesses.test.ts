@@ -94,6 +94,39 @@ test("an endpoint converts values to TypeScript's numbers and booleans, or refus
   });
 });
 
+test('TypeScript also converts by a default value, an alias and a union of literals', async () => {
+  await using shop = await start();
+  const code = `(cents: Cents, size: 1 | -2, count = 1, gift = true) => [cents, size, count, gift];
+    type Cents = Whole | null
+    export type Whole = number;`;
+  await shop.define('price', code, { language: 'typescript' });
+  const url = `${await shop.trigger('price', {}, { function: 'price' })}/price`;
+  expect((await call(`${url}?cents=5&size=1&count=2&gift=false`)).json).toEqual([5, 1, 2, false]);
+  await shop.define('price', '(count = 1) => [count]');
+  expect((await call(`${url}?count=2`)).json).toEqual(['2']);
+});
+
+test('a prune is refused for names that another folder of the same project name has deployed', async () => {
+  await using shop = await start();
+  const deploy = (folder: string, name: string, more = {}) =>
+    shop.ask('POST', 'bundles', {
+      stormglass: 2,
+      deploy: true,
+      onConflict: 'replace',
+      project: 'api',
+      prune: true,
+      folder,
+      dags: [{ name, nodes: [{ id: 'n', wait: {} }] }],
+      ...more,
+    });
+  await deploy('a', 'old');
+  expect(await deploy('a', 'orders')).toMatchObject({ deleted: ['dags/old'] });
+  expect(await deploy('b', 'posts')).toMatchObject({ type: 'names-taken', names: ['dags/orders'] });
+  expect(await deploy('b', 'posts', { takeOver: true })).toMatchObject({
+    deleted: ['dags/orders'],
+  });
+});
+
 test.each([
   [undefined, undefined],
   [true, 500],
@@ -141,6 +174,25 @@ test('a watch ends when a key changes that its function has only read, or when a
   const visitor = await open();
   await shop.ask('DELETE', 'keys/room');
   expect([await visitor.next(), await visitor.next()]).toEqual([{ key: 'room' }, undefined]);
+});
+
+test.each([
+  ["cloud.list('member:')", 'DELETE'],
+  ["cloud.query({ prefix: 'member:' })", 'DELETE'],
+  ["cloud.list('member:').then((keys) => cloud.get(keys))", 'PUT'],
+] as const)('a watch that rests on %s ends at a %s of the key', async (check, method) => {
+  await using shop = await start();
+  const code = `async (cloud) => { await ${check}; await cloud.watch('room') }`;
+  const base = await shop.serve('room', code, { stream: true });
+  await shop.ask('PUT', 'keys/member:ann', { value: 1 });
+  const watch = await openWatch(`${base}/room`);
+  expect(await watch.next()).toEqual({ key: 'room' });
+  await shop.ask('PUT', 'keys/room', { value: 1 });
+  expect(await watch.next()).toEqual({ key: 'room', value: 1 });
+  await shop.ask(method, 'keys/member:ann', method === 'PUT' ? { value: 2 } : undefined);
+  await shop.settled();
+  await shop.ask('PUT', 'keys/room', { value: 2 });
+  expect(await watch.next()).toBeUndefined();
 });
 
 test('without a jail only main runs code, until the owner allows more', async () => {
