@@ -7,7 +7,7 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import { ANSWERED } from '../../base/blocks/outcomes.ts';
 import { openWaitsOf } from '../../base/run/waits/open-waits.ts';
 import { OpenWaits } from '../../base/run/waits/OpenWaits.tsx';
-import { type WaitKind, waitKindOf } from '../../base/text/wait-outcomes.ts';
+import { asksQuestion, type WaitKind, waitKindOf } from '../../base/text/wait-outcomes.ts';
 import { Select } from '../../base/ui/Select.tsx';
 import { showNote } from '../canvas/interaction-store.ts';
 import { edit } from '../edits/actions.ts';
@@ -38,6 +38,12 @@ const originsOf = (text = ''): string[] => text.split(/[\s,]+/u).filter((one) =>
 const isAnswered = ({ outcomes }: Card): boolean =>
   outcomes.some(({ label }) => label === ANSWERED);
 
+const isAsking = ({ node, outcomes }: Card): boolean =>
+  asksQuestion(
+    node,
+    outcomes.map(({ output }) => output),
+  );
+
 type SetWait = (changed: Wait, typedInto?: string) => void;
 
 function Length({
@@ -63,7 +69,7 @@ function Length({
 }
 
 /** Where the run goes after the timeout. It is the line of *Timed out*. */
-function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
+function Then({ card }: { readonly card: Card }) {
   const [backend, sketch] = [useBackend(), useSketch()];
   const [line] = lateLinesOf(sketch, card.id);
   const before = sketch.drawing.precedence.before(card.id);
@@ -78,10 +84,9 @@ function Then({ card, wait }: { readonly card: Card; readonly wait: Wait }) {
           ...(isOpen ? [{ id: OPEN, label: 'Choose what happens' }] : []),
           {
             id: NO_LINE,
-            label:
-              wait.answer === undefined
-                ? `it continues ${isAnswered(card) ? `at ${ANSWERED} ` : ''}with null`
-                : 'the run fails',
+            label: isAsking(card)
+              ? 'the run fails'
+              : `it continues ${isAnswered(card) ? `at ${ANSWERED} ` : ''}with null`,
           },
           ...others.map(({ id }) => ({ id, label: `it continues at ${id}` })),
         ]}
@@ -105,7 +110,7 @@ export function WaitPanel({ card }: { readonly card: Card }) {
   // A wait for a time and one for a value without a prompt are stored alike.
   const [chosen, choose] = useState(waitKindOf(wait));
   const kind =
-    wait.answer === undefined && (chosen === 'value' || isAnswered(card))
+    wait.answer === undefined && (chosen === 'value' || isAnswered(card) || isAsking(card))
       ? 'value'
       : waitKindOf(wait);
   const isOpen = useRun((state) => openWaitsOf(state, id).length > 0);
@@ -173,7 +178,7 @@ export function WaitPanel({ card }: { readonly card: Card }) {
           </LabelledRow>
         )}
         <Length label={kind === 'time' ? 'For' : 'Up to'} timeoutMs={wait.timeoutMs} set={set} />
-        {kind !== 'time' && <Then card={card} wait={wait} />}
+        {kind !== 'time' && <Then card={card} />}
       </div>
       <MoreRow card={card} summary="Until a field’s time, CORS">
         <Port card={card} port="until" />

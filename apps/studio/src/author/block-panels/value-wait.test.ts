@@ -23,7 +23,7 @@ function switchTo(drawer: Drawer, kind: WaitKind): void {
   drawer.edit(waitCommands(drawer.sketch, 'paid', withKind(wait, kind)));
 }
 
-function shop(): Drawer {
+function asking(): Drawer {
   const drawer = new Drawer();
   drawer.add('paid', APPROVAL);
   drawer.add('ship', { block: 'put', key: 'shipped', value: 1 }, 'paid Yes');
@@ -31,8 +31,38 @@ function shop(): Drawer {
   return drawer;
 }
 
+/** Its wait has no prompt, and so is no question. */
+function shop(): Drawer {
+  const drawer = asking();
+  drawer.edit(waitCommands(drawer.sketch, 'paid', { prompt: undefined }));
+  return drawer;
+}
+
 const remind = (drawer: Drawer) =>
   drawer.add('remind', { block: 'put', key: 'reminded', value: 1 }, 'paid Timed out');
+
+test('a wait with a prompt fails when it times out, on its card and in the example', async () => {
+  const drawer = asking();
+  expect([pillsOf(drawer), drawer.faults]).toEqual([['Answered', 'Timed out fails'], []]);
+  expect(drawer.sketch.mayGiveNull('paid')).toBe(false);
+  const { cards } = await drawer.play({}, { known: () => ({ result: TIMED_OUT }) });
+  expect(cards.get('paid')?.error?.message).toBe('paid has timed out.');
+});
+
+test('a wait without a prompt gives no null if a condition reads its answer', () => {
+  const givesNull = (when: string) =>
+    new Drawer({
+      nodes: [
+        { id: 'paid', wait: { timeoutMs: 1 } },
+        { id: 'ship', function: 'wrap' },
+      ],
+      edges: [{ from: 'paid', to: 'ship', when }],
+    }).sketch.mayGiveNull('paid');
+  expect(['!result.rejected', 'result == null'].map((when) => givesNull(when))).toEqual([
+    false,
+    true,
+  ]);
+});
 
 test('Timed out is amber while it has neither a line nor a click', () => {
   const drawer = shop();
@@ -57,18 +87,18 @@ test('a wait for a time has neither outcome, and an approval has its own again',
   switchTo(drawer, 'time');
   expect([pillsOf(drawer), drawer.faults]).toEqual([[''], []]);
   switchTo(drawer, 'value');
-  expect(drawer.faults).toEqual(['paid outcome']);
+  expect(pillsOf(drawer)).toEqual(['Answered', 'Timed out fails']);
   switchTo(drawer, 'approval');
   expect([pillsOf(drawer), drawer.faults]).toEqual([['Yes', 'No ends', 'Timed out fails'], []]);
 });
 
 test('a stored wait is amber only as a copy, or once it has lost the line of Timed out', () => {
   const nodes = [
-    { id: 'paid', wait: { prompt: 'Paid?' } },
+    { id: 'paid', wait: {} },
     { id: 'late', function: 'wrap' },
   ];
   const old = new Drawer({ nodes });
-  old.edit(waitCommands(old.sketch, 'paid', { prompt: 'Is it paid?' }));
+  old.edit(waitCommands(old.sketch, 'paid', { cors: { origins: ['*'] } }));
   expect([pillsOf(old), old.faults]).toEqual([['Answered ends', LATE], []]);
   const copy = old.copy('paid');
   assert(copy !== undefined);

@@ -129,7 +129,7 @@ describe('among functions', () => {
 });
 
 test('the first block after a wait for a value follows Answered, and the next one Timed out', () => {
-  const first = added(added(clicked('get'), { wait: { prompt: 'Paid?' } }), { block: 'put' });
+  const first = added(added(clicked('get'), { wait: {} }), { block: 'put' });
   expect(linesIn(added(first, { block: 'add' }, {}, 'wait'))).toEqual([
     '@start > get',
     'get > wait',

@@ -422,7 +422,7 @@ describe('sentences', () => {
     [call, ['else', "result.kind == 'x' && result.n < 2"], '(kind ≠ “x” or n ≥ 2)'],
     [call, ['else', 'result.a', 'result.b'], 'no condition of a holds'],
     [call, ["error.name == 'Busy'"], 'a fails with name = “Busy”'],
-    [oldWait, ['else', 'result.ok'], 'a says No or times out'],
+    [oldWait, ['else', 'result.ok'], 'a says No'],
     [oldWait, ['else', 'result.ok', 'timeout'], 'a says No'],
     [oldWait, ['result.approved'], 'a.approved is true'],
     [{ wait: { answer: 'yes-no' } }, ['!(result.ok)'], 'a says No'],

@@ -15,6 +15,7 @@ import { applyGesture, type Command } from '../../base/document/command.ts';
 import type { DagDocument } from '../../base/document/document.ts';
 import type { Origin } from '../../base/document/form-values.ts';
 import { outputKindOf } from '../../base/text/conditions.ts';
+import { asksQuestion } from '../../base/text/wait-outcomes.ts';
 
 type Source = Pick<Origin, 'node' | 'isError'>;
 
@@ -62,11 +63,10 @@ export class Sketch {
 
   /** Whether it is a wait that continues with `null` when it times out. */
   mayGiveNull(id: NodeId | undefined): boolean {
-    const { wait, each } = this.card(id)?.node ?? {};
-    const isCaught = this.document.edges.some(
-      (edge) => edge.from === id && outputKindOf(edge) === 'timeout',
-    );
-    return wait !== undefined && wait.answer === undefined && each === undefined && !isCaught;
+    const node = this.card(id)?.node;
+    if (node?.wait === undefined || node.each !== undefined) return false;
+    const lines = this.document.edges.filter(({ from }) => from === id);
+    return !lines.some((line) => outputKindOf(line) === 'timeout') && !asksQuestion(node, lines);
   }
 
   /** Whether `node` can run without a field from any of these sources. */

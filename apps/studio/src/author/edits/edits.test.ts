@@ -484,10 +484,7 @@ test('a Respond begins with 500 after a failure, and an Add never with a whole r
 });
 
 test('a field of a wait for a value asks for an or else, unless its timeout goes another way', async () => {
-  const drawer = drawn(
-    ['paid', { wait: { prompt: 'Paid?' } }],
-    ['it', put(field('paid.amount')), 'paid'],
-  );
+  const drawer = drawn(['paid', { wait: {} }], ['it', put(field('paid.amount')), 'paid']);
   const offered = async () =>
     offeredChip(drawer.sketch, await drawer.play({}), 'it', field('paid.amount'));
   expect([drawer.faults, await offered()]).toEqual([

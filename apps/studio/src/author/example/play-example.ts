@@ -43,6 +43,7 @@ import {
 import { shownItemOf } from './shown-item.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { type ExampleKeys, withWrites, writesAmong } from './example-keys.ts';
+import { asksQuestion } from '../../base/text/wait-outcomes.ts';
 
 export interface Example extends ExampleKeys, Pick<PlayContext, 'startedAtMs'> {
   readonly label: string;
@@ -100,17 +101,19 @@ function waysOut(
 
 /** A wait that nobody has answered in the example gets Yes, or its first choice. */
 function playWait(
-  { id, wait }: DagNode,
+  node: DagNode,
   ports: Played['ports'],
   given: unknown,
   edges: readonly DagEdge[],
 ): Played {
+  const { id, wait } = node;
   const [answer, question] = [wait?.answer, ports.get('question') ?? null];
   const isTimedOut = given === TIMED_OUT;
   const base = { ...NOTHING, ports, isTimedOut };
-  if (answer === undefined) return { ...base, result: isTimedOut ? null : given };
-  if (isTimedOut && !edges.some((edge) => outputKindOf(edge) === 'timeout'))
+  const isCaught = edges.some((edge) => outputKindOf(edge) === 'timeout');
+  if (isTimedOut && !isCaught && asksQuestion(node, edges))
     return { ...base, result: UNKNOWN, error: { message: `${id} has timed out.`, at: undefined } };
+  if (answer === undefined) return { ...base, result: isTimedOut ? null : given };
   const first = answer === 'yes-no' ? { ok: true } : { choice: answer[0] };
   return { ...base, result: { ...(!isTimedOut && (isRecord(given) ? given : first)), question } };
 }

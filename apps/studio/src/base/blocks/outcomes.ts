@@ -14,7 +14,7 @@ import {
   whensAmong,
 } from '../document/outputs.ts';
 import { outputKindOf } from '../text/conditions.ts';
-import { waitsForValue } from '../text/wait-outcomes.ts';
+import { asksQuestion, waitsForValue } from '../text/wait-outcomes.ts';
 import type { Form } from '../document/forms.ts';
 import { BLOCKS, definitionOf, isFormBlock } from './kinds/table.ts';
 
@@ -80,7 +80,6 @@ function outputsOfCard(
   drawn: readonly Output[],
 ) {
   const all = outputsAmong(kind === 'each' ? undefined : node, added, drawn);
-  // The label of a condition says what it does with a timeout.
   if (waitsForValue(node) && all.every((one) => /always|error/u.test(outputKindOf(one))))
     return outputsAmong(node, [...added, LATE], drawn);
   const isDrawn = (output: Output) => drawn.some((one) => outputId(one) === outputId(output));
@@ -113,8 +112,7 @@ export function outcomesOf(
 
   function endOf(output: Output): Outcome['end'] {
     const about = outputKindOf(output);
-    if (about === 'error' || (about === 'timeout' && node.wait?.answer !== undefined))
-      return 'fails';
+    if (about === 'error' || (about === 'timeout' && asksQuestion(node, drawn))) return 'fails';
     if (about === 'timeout' && isForValue && !drawn.some((one) => isTimeoutEdge(one)))
       return outputs.some(isPlain) ? 'continues at Answered' : 'continues';
     return kind === 'each' && about === 'when' ? 'ignored' : 'ends';

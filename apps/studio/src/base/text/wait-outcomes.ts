@@ -1,5 +1,11 @@
 /** The outcomes of a wait, such as Yes and No, and the conditions that stand for them. Pure. */
-import { type DagNode, type Expression, parseCondition, type Wait } from '@stormglass/core';
+import {
+  type DagNode,
+  type Expression,
+  isQuestion,
+  parseCondition,
+  type Wait,
+} from '@stormglass/core';
 import { outputKindOf } from './conditions.ts';
 
 /** The part of a declared answer that is what the wait was asked about. */
@@ -14,7 +20,6 @@ export interface WaitOutcome {
 
 const YES: WaitOutcome = { kind: 'yes', label: 'Yes', verb: 'says Yes' };
 const NO: WaitOutcome = { kind: 'no', label: 'No', verb: 'says No' };
-const NO_OR_LATE: WaitOutcome = { ...NO, label: 'No or timed out', verb: 'says No or times out' };
 const LATE: WaitOutcome = { kind: 'timeout', label: 'Timed out', verb: 'times out' };
 
 export type WaitKind = 'approval' | 'choices' | 'time' | 'value';
@@ -22,6 +27,21 @@ export type WaitKind = 'approval' | 'choices' | 'time' | 'value';
 export function waitKindOf({ answer, prompt, timeoutMs }: Wait): WaitKind {
   if (answer !== undefined) return answer === 'yes-no' ? 'approval' : 'choices';
   return prompt === undefined && timeoutMs !== undefined ? 'time' : 'value';
+}
+
+/**
+ * Whether the node is a wait that fails when it times out, unless it has a line for that.
+ * @param lines those that leave the node. A condition that does not parse yet is ignored
+ */
+export function asksQuestion(
+  node: DagNode,
+  lines: readonly { readonly when?: string | undefined }[],
+): boolean {
+  const edges = lines.flatMap(({ when }) =>
+    when !== undefined && parseCondition(when).ok ? { from: node.id, to: node.id, when } : [],
+  );
+  const path = node.each === undefined ? node.id : `${node.id}[0]`;
+  return isQuestion({ nodes: [node], edges }, path, () => undefined);
 }
 
 /** Whether the node is one wait for a value, and not for a time or a declared answer. */
@@ -44,14 +64,12 @@ export function declaredWhensOf(node: DagNode | undefined): readonly string[] {
 interface FieldTest {
   readonly path: string;
   readonly value: unknown;
-  /** It also holds if the field is missing. */
-  readonly isNegated?: true;
 }
 
 function testOf(expression: Expression): FieldTest | undefined {
   if (expression.kind === 'path') return { path: expression.names.join('.'), value: true };
   if (expression.kind === 'not' && expression.operand.kind === 'path')
-    return { path: expression.operand.names.join('.'), value: false, isNegated: true };
+    return { path: expression.operand.names.join('.'), value: false };
   if (expression.kind !== 'comparison' || !expression.sign.startsWith('==')) return undefined;
   const { left, right } = expression;
   return left.kind === 'path' && right.kind === 'constant'
@@ -71,7 +89,7 @@ const asksOk = (test: FieldTest | undefined, value: boolean): boolean =>
 
 /**
  * `undefined` if the node is no single wait, or the condition stands for no one outcome.
- * @param whens all conditions of the node, which decide what `else` and a timeout mean
+ * @param whens all conditions of the node, which decide what `else` means
  */
 export function waitOutcomeOf(
   node: DagNode | undefined,
@@ -91,15 +109,13 @@ export function waitOutcomeOf(
       ? { kind: 'choice', label: choice, verb: `says ${choice}` }
       : undefined;
   }
-  // Without a declared answer, a timeout gives `null`.
-  const notYes = answer === undefined && ofKind('timeout').length === 0 ? NO_OR_LATE : NO;
   if (kind === 'else') {
     const tests = ofKind('when').map(fieldTestOf);
     const allAsk = (value: boolean) =>
       tests.length > 0 && tests.every((condition) => asksOk(condition, value));
-    if (allAsk(true)) return notYes;
+    if (allAsk(true)) return NO;
     return answer !== undefined && allAsk(false) ? YES : undefined;
   }
-  if (asksOk(test, false)) return test?.isNegated === true ? notYes : NO;
+  if (asksOk(test, false)) return NO;
   return asksOk(test, true) ? YES : undefined;
 }
