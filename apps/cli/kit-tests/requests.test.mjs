@@ -41,6 +41,16 @@ test('a request has the level and the rollbacks of its trigger', async () => {
   assert.equal(await unstated.get('email:a'), undefined);
 });
 
+test("TypeScript's annotations convert, as on a server", async () => {
+  const app = await open({
+    'functions/price.ts': `enum Fee { Base = 100 }
+      export default (cents: number, gift: boolean, note?: string) => [Fee.Base + cents, gift]`,
+    'triggers/price.json': { function: 'price', http: http('/price') },
+  });
+  const priced = await app.request('/price?cents=5&gift=false', { method: 'POST' });
+  assert.deepEqual(await priced.json(), [105, false]);
+});
+
 test('closed ports, the path and `request` are as on a server', async () => {
   const app = await open({
     'functions/price.js': `export default (item, cents, request) =>

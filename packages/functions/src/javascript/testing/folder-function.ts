@@ -19,6 +19,7 @@ import {
 import { createMemo } from '../page/create-memo.ts';
 import { stripTypes } from '../page/strip-types.ts';
 import { nodesOf, parseModule } from '../source/parse-module.ts';
+import { blank } from '../source/source-module.ts';
 import { scopedGlobals } from './scoped-globals.ts';
 
 /** The function, and the index of `cloud` among its parameters. */
@@ -34,11 +35,26 @@ function withoutTypes(source: string): Result<string> {
   return succeed(transform(source, { transforms: ['typescript'], disableESTransforms: true }).code);
 }
 
+const ENUM = /\b(?:export\s+)?(?:declare\s+)?(?:const\s+)?enum\s+[\w$]+\s*\{[^}]*\}/gu;
+
+/** Keeps every token in its place. The code cannot run, since it lacks its enums. */
+const blankTypes = (source: string): Result<string> => stripTypes(source.replaceAll(ENUM, blank));
+
+/** A port's annotation is found by its position, which {@link withoutTypes} moves. */
+function planWithTypedPorts(source: FunctionSource): Result<PlannedFunction> {
+  const planned = planFunction(source, withoutTypes);
+  if (!planned.ok) return planned;
+  const aligned = planFunction(source, blankTypes);
+  if (!aligned.ok) return planned;
+  const { parameters } = aligned.value.definition;
+  return succeed({ ...planned.value, definition: { ...planned.value.definition, parameters } });
+}
+
 // Each test of a file opens the same folder.
 const plans = createMemo<Result<PlannedFunction>>();
 
 export const planInTest = (source: FunctionSource): Result<PlannedFunction> =>
-  plans(JSON.stringify(source), () => planFunction({ ...source, isUnchecked: true }, withoutTypes));
+  plans(JSON.stringify(source), () => planWithTypedPorts({ ...source, isUnchecked: true }));
 
 const codeOf = (error: unknown): unknown =>
   error instanceof Error ? Reflect.get(error, 'code') : '';
