@@ -113,6 +113,25 @@ function agreeIn(fields, one, other) {
 }
 
 /**
+ * Whether saving the definition would change nothing; `undefined` if the server would refuse it.
+ *
+ * @param {Server} server
+ * @param {string} list
+ * @param {{ name: string }} definition
+ * @returns {Promise<boolean | undefined>}
+ */
+function isUnchanged(server, list, definition) {
+  const body = { stormglass: BUNDLE_FORMAT, onConflict: 'replace', [list]: [definition] };
+  return server.send('POST', '/bundles?dryRun=true', JSON.stringify(body)).then(
+    (answer) => JSON.parse(answer).unchanged.includes(`${list}/${definition.name}`),
+    (/** @type {unknown} */ error) => {
+      if (failureOf(error).exitCode !== EXIT_CODES.refused) throw error;
+      return undefined;
+    },
+  );
+}
+
+/**
  * A file leaves out defaults that an export states, so the server compares it with what it has now.
  *
  * @param {Export} from
@@ -123,14 +142,9 @@ async function isSavedDefinition({ server, reader }, file, planned) {
   const [list, name] = [posix.dirname(file), posix.basename(file, '.json')];
   const local = attempt(() => reader.object(file));
   if (local === undefined) return false;
-  const body = { stormglass: BUNDLE_FORMAT, onConflict: 'replace', [list]: [{ ...local, name }] };
-  const isCurrent = await server.send('POST', '/bundles?dryRun=true', JSON.stringify(body)).then(
-    (answer) => JSON.parse(answer).unchanged.includes(`${list}/${name}`),
-    (/** @type {unknown} */ error) => {
-      if (failureOf(error).exitCode !== EXIT_CODES.refused) throw error;
-      return isDeepStrictEqual(local, JSON.parse(planned));
-    },
-  );
+  const isCurrent =
+    (await isUnchanged(server, list, { ...local, name })) ??
+    isDeepStrictEqual(local, JSON.parse(planned));
   if (isCurrent || list !== 'dags') return isCurrent;
   const own = { edges: [], ...local, name };
   // The studio adds a layout, so a file without one has not removed it.
@@ -150,12 +164,13 @@ async function areSavedSettings({ server, reader, bundle }, planned) {
   if (/\/[/*]/u.test(reader.text(SETTINGS_FILE).replaceAll(/"(?:[^"\\]|\\.)*"/gu, '')))
     return false;
   const { functions: next, ...ofAll } = JSON.parse(planned);
-  for (const { name } of bundle.functions) {
+  for (const definition of bundle.functions) {
+    const { name } = definition;
     const local = reader.objectAt(SETTINGS_FILE, ['functions', name]);
     const isInFolder =
       'main' in local || entryPathsOf(name).some((path) => reader.kindOf(path) === 'file');
     const exported = isInFolder ? (next[name] ?? {}) : {};
-    const lacked = Object.keys(exported).filter(
+    const unstated = Object.keys(exported).filter(
       (field) =>
         field !== 'env' &&
         !OF_FOLDER.has(field) &&
@@ -163,6 +178,12 @@ async function areSavedSettings({ server, reader, bundle }, planned) {
         !(field in local) &&
         !(field in ofAll),
     );
+    // The server may have chosen a value itself, as it does with a limit of the space.
+    /** @type {string[]} */
+    const lacked = [];
+    for (const field of unstated)
+      if ((await isUnchanged(server, 'functions', { ...definition, [field]: undefined })) === false)
+        lacked.push(field);
     const variables = reader.objectAt(SETTINGS_FILE, ['functions', name, 'env']);
     const lackedVariables = Object.keys(exported.env ?? {}).filter(
       (one) => !Object.hasOwn(variables, one),
