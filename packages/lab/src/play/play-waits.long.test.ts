@@ -17,6 +17,8 @@ const functions = {
 };
 
 const approve = { id: 'approve', wait: { timeoutMs: 3 * DAY_MS, prompt: 'Continue?' } };
+/** Without a prompt it is no question, so the run continues after its timeout. */
+const delay = { id: 'approve', wait: { timeoutMs: 3 * DAY_MS } };
 
 const flow = (dag: Omit<ExperimentInput['dag'], 'name'>, rest: Partial<ExperimentInput> = {}) =>
   experimentOf(functions, [], { level: 'lww', dag: { name: 'flow', ...dag }, ...rest });
@@ -67,7 +69,7 @@ describe('a wait in the Lab', () => {
 
   test('times out at a step `wait`, with the clock days ahead', async () => {
     const dag = {
-      nodes: [approve, { id: 'now', function: 'now' }],
+      nodes: [delay, { id: 'now', function: 'now' }],
       edges: [{ from: 'approve', to: 'now' }],
     };
     const { runs } = await play(flow(dag, { startMs: DAY_MS }), [], 50);
@@ -103,7 +105,7 @@ describe('a wait in the Lab', () => {
 describe('rules and searches across a checkpoint', () => {
   test('see the attempt that committed it, and let later reads differ', async () => {
     const dag = {
-      nodes: [{ id: 'a', function: 'look' }, approve, { id: 'b', function: 'look' }],
+      nodes: [{ id: 'a', function: 'look' }, delay, { id: 'b', function: 'look' }],
       edges: [
         { from: 'a', to: 'approve' },
         { from: 'approve', to: 'b' },
@@ -188,7 +190,7 @@ const shop = (signal: string, rest: Partial<ExperimentInput> = {}, when?: string
       level: 'lww',
       dag: {
         name: 'shop',
-        nodes: [{ id: 'take', function: 'take' }, approve, { id: 'ship', function: 'ship' }],
+        nodes: [{ id: 'take', function: 'take' }, delay, { id: 'ship', function: 'ship' }],
         edges: [
           { from: 'take', to: 'approve' },
           { from: 'approve', to: 'ship', when: 'result' },
