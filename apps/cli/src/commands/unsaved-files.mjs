@@ -191,13 +191,16 @@ async function areSavedSettings({ server, reader, bundle }, planned) {
     const changed = Object.entries(local).filter(
       ([field, value]) => !OF_FOLDER.has(field) && !isDeepStrictEqual(value, next[name]?.[field]),
     );
+    const stated = Object.entries(local).filter(
+      ([field]) => !OF_FOLDER.has(field) && !DERIVED.has(field),
+    );
     /** @param {Version} version its tables also have the entries that all functions share */
     const fits = (version) =>
       lacked.every((field) => !isDeepStrictEqual(version[field], exported[field])) &&
       lackedVariables.every(
         (one) => new Map(Object.entries(version.env ?? {})).get(one) !== exported.env[one],
       ) &&
-      changed.every(([field, value]) => {
+      [...changed, ...stated].every(([field, value]) => {
         const saved = version[field];
         return isDeepStrictEqual(
           isObject(value) && isObject(saved) ? { ...saved, ...value } : value,
