@@ -62,7 +62,8 @@ export function differencesOf(
 ) {
   const digestOf = (parts: Parts | undefined, name: string) => {
     const trigger = parts?.triggers.get(name);
-    return trigger && digestOfTrigger(triggers.bodyOf(trigger));
+    // Pausing a trigger is no publish.
+    return trigger && digestOfTrigger({ ...triggers.bodyOf(trigger), enabled: true });
   };
   return {
     functions: [...after.functions.values()]
@@ -99,6 +100,12 @@ async function loadFunctionSteps(
   }
   return steps.toReversed();
 }
+
+/** What held before a function's oldest archived step. If the archive has dropped that, it cannot be loaded. */
+const stepBefore = (oldest: Step): Step =>
+  oldest.kind === 'function' && oldest.version.version > 1
+    ? { ...oldest, version: { ...oldest.version, version: oldest.version.version - 1 } }
+    : oldest;
 
 /** The last version of each function that the DAG's version has called, even if that is deleted. */
 async function loadCalled({ catalog: { functions } }: BatchDependencies, dag: Dag) {
@@ -145,8 +152,10 @@ export async function* publishesOf(deps: BatchDependencies, newest: Dag): AsyncG
       (step) => !until || isBefore(step, until),
     );
     const isOfFirst = (step: Step) => isBefore(step, dag) || isSameBatch(step, dag);
-    // If the archive has dropped a function's version of that time, its oldest one stands in.
-    const earlier = [...lists.flatMap((list) => list.slice(0, 1)), ...steps.filter(isOfFirst)];
+    const earlier = [
+      ...lists.flatMap((list) => list.slice(0, 1).map(stepBefore)),
+      ...steps.filter(isOfFirst),
+    ];
     let parts = partsAfter({ functions: new Map(), triggers: ofTriggers.first }, earlier);
     const publishes: Publish[] = [{ ...stampOf(dag), ...parts, id: `${version}`, drawing }];
     const later = steps
@@ -179,7 +188,7 @@ export async function findPublish(deps: BatchDependencies, newest: Dag, id: stri
   return undefined;
 }
 
-/** The functions of a publish in their versions of that time, under today's names. */
+/** The functions of a publish in their versions of that time, under today's names, if they are still kept. */
 export async function loadFunctionsOf(
   { catalog }: BatchDependencies,
   { functions }: Publish,

@@ -34,7 +34,11 @@ function triggersToRestore({ triggers }: BatchDependencies, dagId: string, publi
     return { name, trigger };
   });
   return {
-    bodies: restored.map(({ name, trigger }) => ({ ...triggers.bodyOf(trigger), name })),
+    bodies: restored.map(({ name, trigger }) => {
+      const body = triggers.bodyOf(trigger);
+      // As after a rollback, a trigger that somebody has paused or resumed stays so.
+      return { ...body, name, enabled: (triggers.get(name) ?? body).enabled };
+    }),
     // API keys refer to a trigger by its id.
     ids: new Map(
       restored
@@ -66,6 +70,15 @@ export async function planRestore(
   const publish = await findPublish(deps, dag, id);
   if (publish === undefined) return fail(noSuchPublish(dag.name, id));
   const functions = await loadFunctionsOf(deps, publish);
+  const lost = [...publish.functions.values()].find(
+    (reference) => !functions.some((kept) => kept.name === reference.name),
+  );
+  if (lost !== undefined) {
+    const detail =
+      `The code that ${lost.name} had then is no longer kept, so nothing was restored. ` +
+      'Restore a later publish.';
+    return fail({ type: 'version-not-found', detail, function: lost.name });
+  }
   const { bodies, ids, removed } = triggersToRestore(deps, idOf(dag), publish);
   const planned = await new ImportPlan(deps, {
     functions,

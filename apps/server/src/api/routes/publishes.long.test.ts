@@ -13,9 +13,9 @@ const at = (path: string, dag = 'orders') => ({
   http: { method: 'POST', path },
 });
 
-async function startWithOrders(app: TestApp) {
+async function startWithOrders(app: TestApp, space = '') {
   const json = async (...[method, path, body]: Parameters<TestApp['send']>) => {
-    const response = await app.send(method, `/api/v1/${path}`, body);
+    const response = await app.send(method, `/api/v1/${space}${path}`, body);
     return response.statusCode === 204 ? undefined : response.json();
   };
   const publish = (bundle: object) =>
@@ -96,6 +96,27 @@ test('a restore leaves a trigger that another DAG has taken, and brings back a d
     at('/other', 'other'),
     { ...at('/old'), name: 'order-2' },
   ]);
+});
+
+test('pausing a trigger is no publish, and a restore leaves it paused', async () => {
+  await using app = await makeTestApp();
+  const { json, publish, listed, restore } = await startWithOrders(app);
+  await publish({ triggers: [at('/new')] });
+  await json('PUT', 'triggers/order', { ...at('/new'), enabled: false });
+  expect(await listed()).toEqual(['1.1 order', '1 order']);
+  await restore('1');
+  expect(await json('GET', 'triggers/order')).toMatchObject({ ...at('/old'), enabled: false });
+});
+
+test('a publish whose code is no longer kept is not restored with other code', async () => {
+  await using app = await makeTestApp();
+  await app.send('PUT', '/api/v1/spaces/small', {});
+  const { json, restore } = await startWithOrders(app, 'spaces/small/');
+  const padding = `//${'x'.repeat(60_000)}`;
+  for (let value = 2; value < 45; value += 1)
+    await json('PUT', 'functions/price', { source: `export default () => ${value} ${padding}` });
+  expect((await json('GET', 'dags/orders/publishes/1')).functions).toEqual([]);
+  expect(await restore('1')).toMatchObject({ type: 'version-not-found', function: 'price' });
 });
 
 test('a bundle changes nothing if one of its triggers is not as it expects', async () => {

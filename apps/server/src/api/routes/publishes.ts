@@ -118,7 +118,7 @@ export const publishRoutes = (
     summary: 'Bring back a DAG with its functions and triggers, all or nothing',
     description:
       'Whatever differs is saved again, and triggers that the DAG did not have then are deleted. ' +
-      'Sub-DAGs and keys stay. `dryRun` returns the result without changing anything.',
+      'Sub-DAGs, keys and whether a trigger is paused stay. `dryRun` returns the result without changing anything.',
     query: restoreQuery,
     body: restoreBody,
     answers: { 200: { description: 'What happened to each name.', schema: bundleImported } },

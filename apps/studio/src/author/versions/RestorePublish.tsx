@@ -119,7 +119,7 @@ export function RestorePublish({ name, id, newest, onClose }: RestorePublishProp
           </ul>
           <p>
             All of that is published together. The other versions, sub-DAGs, keys and your draft
-            stay.
+            stay, and a paused trigger stays paused.
           </p>
         </>
       )}
