@@ -11,10 +11,9 @@ import { changesWhatRuns } from '../../base/document/changes-what-runs.ts';
 type RanFunction = InvocationProgram['functions'][number];
 
 function graphText(document: DagDocument): string {
-  const { nodes, edges = [] } = toDagBody(document);
-  return canonicalJson(
-    [nodes, edges].map((parts) => parts.map((part) => canonicalJson(part)).toSorted()),
-  );
+  const { nodes, edges = [], consistency, timeoutMs } = toDagBody(document);
+  const parts = [nodes, edges].map((some) => some.map((part) => canonicalJson(part)).toSorted());
+  return canonicalJson({ parts, consistency, timeoutMs });
 }
 
 function hasShownGraph({ dag, functions }: InvocationProgram): boolean {
@@ -53,7 +52,7 @@ async function hasShownCode(backend: Backend, ran: RanFunction): Promise<boolean
       : await loadSource(backend, name);
   const settingsOf = ({ files, env, packages }: Partial<RanFunction>) =>
     canonicalJson([files, env, packages]);
-  return !shown.ok || (sameCode(shown.value, ran) && settingsOf(shown.value) === settingsOf(ran));
+  return shown.ok && sameCode(shown.value, ran) && settingsOf(shown.value) === settingsOf(ran);
 }
 
 /** Lets the editor learn of versions that somebody else has published, if the run already had them. */

@@ -53,6 +53,7 @@ export function useRunUntilEdit(): InvocationStatus | undefined {
     const runs = runStoreOf(backend);
     let [isPaused, round] = [false, 0];
     let loaded: { invocation: string; program: ReturnType<typeof loadProgram> } | undefined;
+    let editedBeside: string | undefined;
     function leave() {
       const { invocation, outcome } = runs.state.getState();
       if (invocation === undefined) return;
@@ -68,8 +69,13 @@ export function useRunUntilEdit(): InvocationStatus | undefined {
         loaded = { invocation, program: whileBusy(loadProgram(backend, invocation)) };
       const program = await loaded.program;
       const { phase, isSaving } = documentStore.getState();
-      if (program === undefined || phase.status !== 'open' || isSaving) return;
-      const isShown = await (await import('./ran-shown-code.ts')).ranShownCode(backend, program);
+      if (program === undefined && mine === round) loaded = undefined;
+      if (phase.status !== 'open' || isSaving) return;
+      // A run whose program cannot be loaded is trusted only until the code changes.
+      const isShown =
+        program === undefined
+          ? editedBeside !== invocation
+          : await (await import('./ran-shown-code.ts')).ranShownCode(backend, program);
       if (!isShown && mine === round) leave();
     }
     const stops = [
@@ -84,7 +90,9 @@ export function useRunUntilEdit(): InvocationStatus | undefined {
           void compare();
       }),
       functionStoreOf(backend).subscribe(({ drafts, functions }, before) => {
-        if (drafts !== before.drafts || functions !== before.functions) void compare();
+        if (drafts === before.drafts && functions === before.functions) return;
+        if (before.functions !== undefined) editedBeside = runs.state.getState().invocation;
+        void compare();
       }),
       runs.state.subscribe(({ invocation }, before) => {
         if (invocation !== before.invocation) void compare();
