@@ -216,6 +216,7 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   studio,
 }) => {
   const block = await begin(studio, 'Endpoint');
+  await studio.chooseLevel('causal');
   await block.add('Get a key');
   await block.type('Key', 'order:{id}');
   await block.add('Put a key');

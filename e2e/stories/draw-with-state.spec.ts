@@ -10,6 +10,7 @@ test('two runs of a Count merge, and its function is in no list', async ({ studi
   const block = new BlockDriver(page);
   await studio.open();
   await studio.startEmpty();
+  await studio.chooseLevel('causal');
   await block.add('Count');
   await block.type('Key', 'votes');
   await expect(block.preview).toContainText(/stored nothing\s*adds 1\s*sees 1/u);

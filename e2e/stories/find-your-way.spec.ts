@@ -139,8 +139,9 @@ test('a race leads to its lesson, and the Lab back to the DAG', async ({
   await api.putFunction(
     name,
     `export default async (cloud) => cloud.put('${name}', (await cloud.get('${name}')) + 1)`,
+    { consistency: 'lww' },
   );
-  await api.putDag(name, { nodes: [{ id: 'count', function: name }] });
+  await api.putDag(name, { consistency: 'lww', nodes: [{ id: 'count', function: name }] });
   await studio.openDag(name);
   await studio.fromRunMenu('Open in the Lab');
   const found = page.getByRole('button', { name: 'The search found this order.' });
@@ -206,6 +207,6 @@ withToken(
     const env = { PATH: process.env['PATH'], STORMGLASS_TOKEN: TOKEN };
     const { stdout } = await promisify(execFile)('sh', ['-c', line], { env });
     // The level is part of the draft, which a call does not get.
-    expect(JSON.parse(stdout)).toMatchObject({ result: text, consistency: 'lww' });
+    expect(JSON.parse(stdout)).toMatchObject({ result: text, consistency: 'serializable' });
   },
 );

@@ -195,7 +195,9 @@ test('a request names a redirect, sends no empty filter, and takes one value as 
   await replace(block, 'URL', `curl ${service.url}/301 --json '{"a":1}'`);
   await block.button('Send it…').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Send it' }).click();
-  await expect(page.getByRole('dialog')).toContainText(`it has moved to ${service.url}/orders/`);
+  await expect(page.getByRole('dialog')).toContainText(
+    `The address has moved to ${service.url}/orders/`,
+  );
   await studio.press('Escape');
   expect(service.ledger.splice(0)).toEqual(['POST /301']);
 

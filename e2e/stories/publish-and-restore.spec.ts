@@ -147,7 +147,8 @@ test('the start page names a DAG whose older blocks can miss items, until it is 
     form: { block: string } & Record<string, unknown>,
   ) => {
     const source = recorded.find(({ code }) => code === `form-${form.block}`)?.lines.join('\n');
-    await api.putFunction(name, source ?? '');
+    if (source === undefined) throw new Error(`No code of ${form.block} is recorded.`);
+    await api.putFunction(name, source);
     return { id, function: name, arguments: { form } };
   };
   const row = [{ id: 'send', block: 'request', method: 'POST', url: 'https://shop.example/rows' }];

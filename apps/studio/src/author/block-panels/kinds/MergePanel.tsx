@@ -103,7 +103,7 @@ export function MergePanel(props: PanelProps<'merge'>) {
       <Section title="Gives">
         <Hint>
           {card.box === undefined
-            ? `Later blocks get ${gives} as this run sees it. That may lack ${lacks} at the same time. The store gets every contribution.`
+            ? `Later blocks get ${gives} as this run sees it. Below Serializable, that may lack ${lacks} at the same time. The store gets every contribution.`
             : 'Nothing inside a For each, since items may run at once. Get the key after the box.'}
         </Hint>
         <Hint>
