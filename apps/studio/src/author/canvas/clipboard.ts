@@ -26,6 +26,7 @@ import { Sketch } from '../drawing/sketch.ts';
 import { refusalOf } from './connection-rule.ts';
 import { movedNote } from './note-geometry.ts';
 import { freeShift } from './placement.ts';
+import { rowCommands, rowOf } from '../drawing/form-edits.ts';
 
 /** The given nodes, the connections among them, and their places. */
 export function partOf(document: DagDocument, ids: ReadonlySet<NodeId>): DagDocument {
@@ -46,18 +47,40 @@ export function copiedCards(sketch: Sketch, ids: Iterable<string>): Card[] {
 }
 
 /** A block of a box has no node, so its copy is a row of one. */
-function innerCopyOf({ id, node, form }: Card): DagDocument {
-  const row = { block: 'row', row: [{ id, ...form }] };
+function innerCopyOf(card: Card): DagDocument {
+  const { id, node } = card;
+  const row = { block: 'row', row: rowOf(card).filter((step) => step.id === id) };
   return { ...EMPTY_DOCUMENT, nodes: [{ ...node, arguments: { [FORM_PORT]: row } }] };
 }
 
+/** A block that was copied from a box, with the name by which that box remembers its requests. */
+export interface InnerBlock {
+  readonly form: Form;
+  readonly firstId: NodeId;
+}
+
 /** The block, if these nodes are the copy of one in a box. */
-export function innerBlockOf(nodes: readonly DagNode[]): Form | undefined {
+export function innerBlockOf(nodes: readonly DagNode[]): InnerBlock | undefined {
   const stored = nodes.length === 1 ? storedFormOf(nodes[0]) : undefined;
   const [only, second] = stored?.block === 'row' ? stored.row : [];
   if (only === undefined || second !== undefined) return undefined;
-  const { id: _id, firstId: _firstId, ...form } = only;
-  return form;
+  const { id, firstId = id, ...form } = only;
+  return { form, firstId };
+}
+
+/** Gives a pasted block the memory of its original, if that is no longer in the box. */
+export function movedBlockCommands(
+  sketch: Sketch,
+  id: NodeId,
+  firstId: NodeId,
+): readonly Command[] {
+  const card = sketch.card(id);
+  if (card?.box === undefined) return [];
+  const row = rowOf(card);
+  if (row.some((step) => (step.firstId ?? step.id) === firstId)) return [];
+  const moved = row.map((step) => (step.id === id ? { ...step, firstId } : step));
+  const commands = rowCommands(sketch, card, moved);
+  return typeof commands === 'string' ? [] : commands;
 }
 
 /** The node of the query and the headers comes with its chips. */

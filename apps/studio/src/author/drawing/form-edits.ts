@@ -18,6 +18,7 @@ import {
   FILTERED_ITEMS,
   type Form,
   FORM_PORT,
+  type FormOf,
   FROM_PORTS,
   mapFormChips,
   type RowForm,
@@ -32,6 +33,7 @@ import { memberPath } from '../fields/fields.ts';
 import { type Edit, removeEdges, removeLineCommands } from './line-edits.ts';
 import type { Sketch } from './sketch.ts';
 import { definitionOf, fitsInForEach } from '../../base/blocks/kinds/table.ts';
+import { typedText } from '../../base/blocks/node-names.ts';
 
 /** The name of the function that has a block's code. */
 export type FunctionOfBlock = (block: StoredBlock | 'receive') => FunctionName;
@@ -101,6 +103,16 @@ function withoutRedundantElse(form: Form): Form {
   return { ...form, conditions };
 }
 
+const addressOf = ({ method, url }: FormOf<'request'>): string =>
+  `${method} ${typedText(url).split('?', 1).join('')}`;
+
+/** What *Send it* has seen of the pages holds only for that address. The query may change the page size. */
+function withoutStaleTest(before: Form, form: Form): Form {
+  if (before.block !== 'request' || form.block !== 'request' || !form.pages?.isTested) return form;
+  const { isTested: _stale, ...pages } = form.pages;
+  return addressOf(before) === addressOf(form) ? form : { ...form, pages };
+}
+
 /**
  * A setting such as *Only if new* changes a block's outcomes. The lines of its first outcome move to the new
  * first one, since they would otherwise be taken in every case. Those of its other outcomes are removed.
@@ -132,7 +144,11 @@ export function formCommands(
 ): Edit {
   const card = sketch.card(id);
   if (card?.form?.block !== form.block) return `${id} is no longer there.`;
-  const commands = ownFormCommands(sketch, card, withoutRedundantElse(form));
+  const commands = ownFormCommands(
+    sketch,
+    card,
+    withoutRedundantElse(withoutStaleTest(card.form, form)),
+  );
   if (typeof commands === 'string') return commands;
   const moved = outcomeCommands(sketch, card, form);
   return typeof moved === 'string'

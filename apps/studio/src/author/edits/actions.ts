@@ -127,7 +127,7 @@ export function applyFix(backend: Backend, fix: Fix): Promise<Refusal> {
   );
 }
 
-const PAGES_TIMEOUT_MS = 60_000;
+const LIST_TIMEOUT_MS = 60_000;
 
 /** The field `id` of the example's items tells them apart, once the list is chosen. */
 function withGuessedKey(sketch: Sketch, card: Card | undefined, form: Form): Form {
@@ -142,12 +142,12 @@ function withGuesses(sketch: Sketch, id: NodeId, form: Form, functionOf: Functio
   const card = sketch.card(id);
   const guessed = withListsMarked(sketch, getPreview(), id, withGuessedKey(sketch, card, form));
   const commands = formCommands(sketch, id, guessed, functionOf);
-  if (typeof commands === 'string' || form.block !== 'request' || form.pages === undefined)
-    return commands;
-  // One call reads all pages, so the time limit of a single request would be too short.
+  if (typeof commands === 'string' || form.block !== 'request') return commands;
+  if (form.pages === undefined && card?.box === undefined) return commands;
+  // Lists run into the pauses of a rate limit, so the time limit of a single request would be too short.
   const { node } = sketch.after(commands).card(id) ?? {};
   if (node === undefined || node.timeoutMs !== undefined) return commands;
-  const options = { ...optionsOf(node), timeoutMs: PAGES_TIMEOUT_MS };
+  const options = { ...optionsOf(node), timeoutMs: LIST_TIMEOUT_MS };
   return [...commands, { type: 'set-options', id: node.id, options }];
 }
 

@@ -280,6 +280,29 @@ test('a later run repeats only those requests of a failed item that have not tak
   expect((await unwrap(getKey(client, billed))).value).toBe(2);
 });
 
+test('a later run signs in again, and the claim keeps no credential', async () => {
+  pageOf = () => ({ body: withIds(1) });
+  let mailStatus = 503;
+  statusOf = (_id, path) =>
+    path === '/mail'
+      ? mailStatus
+      : { body: { id: 'ch1', access_token: 'fresh', card: { client_secret: 'hush' } } };
+  const settings = onlyNew();
+  const drawer = drawBox(settings, { ...POST, url: `http://${HOST}/oauth/token` });
+  const headers = { authorization: { $text: ['Bearer ', { $field: 'inner.access_token' }] } };
+  const box = { kind: 'box', box: 'all' } as const;
+  for (const id of ['charge', 'mail'])
+    drawer.add(id, { ...POST, url: `http://${HOST}/${id}`, headers }, box);
+  const name = await publish(drawer);
+  await run(name);
+  expect((await unwrap(getKey(client, `${settings.onlyNew.prefix}1`))).value).toEqual({
+    done: { charge: { id: 'ch1', card: {} } },
+  });
+  mailStatus = 200;
+  expect((await run(name)).result).toMatchObject({ count: 1 });
+  expect(['/oauth/token', '/charge', '/mail'].map(sentTo)).toEqual([[1, 1], [1], [1, 1]]);
+});
+
 test('an item is not charged again after its mail has run out of time', async () => {
   pageOf = () => ({ body: withIds(1) });
   statusOf = (_id, path) =>

@@ -171,7 +171,7 @@ async function playPages(
   const scope = recordingScope(around, operations);
   const firstPage = isAnswerWhole || isUnknown(answer) ? undefined : answer;
   // The example has no headers of the response, so it cannot follow a way that they give.
-  const isInHeader = pages.next?.[0]?.startsWith('header:') === true;
+  const isInHeader = isWayUnknown(pages) || pages.next?.[0]?.startsWith('header:') === true;
   const sender: Sender = async (url, { method, headers, body }) => {
     operations.push({ kind: 'request', method, url, headers: [...headers], body: bodyText(body) });
     if (firstPage === undefined || operations.length > 1) throw new Recorded();
@@ -186,7 +186,7 @@ async function playPages(
   });
   try {
     const result = await playRequest(form, { ...scope, sender });
-    return { result: isWayUnknown(pages) ? partly() : result, operations, firstPage };
+    return { result, operations, firstPage };
   } catch (thrown) {
     if (thrown instanceof Recorded)
       return { result: isAnswerWhole ? answer : partly(), operations, firstPage };

@@ -37,7 +37,7 @@ export interface Pages extends Limit {
   /** Empty if the body is the list. */
   readonly items: readonly string[];
   /**
-   * The path of the link or the cursor, or that of the field in the last item. With a link, no path means
+   * The path of the link or the cursor, or that of the field in the last item. With a link, `undefined` means
    * that the way is not known: the block follows a header `Link` if one comes.
    */
   readonly next?: readonly string[] | undefined;

@@ -14,10 +14,9 @@ import {
 } from '../../../base/document/function-store.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { addAt } from '../adding.ts';
-import { innerBlockOf } from '../clipboard.ts';
+import { type InnerBlock, innerBlockOf, movedBlockCommands } from '../clipboard.ts';
 import { nextPlace } from '../placement.ts';
 import { sceneNow } from '../scene-store.ts';
-import type { Form } from '../../../base/document/forms.ts';
 import { usesParts } from '../../drawing/form-edits.ts';
 import { addCard, changeForm } from '../../edits/actions.ts';
 import { readPasted } from '../read-pasted.ts';
@@ -36,13 +35,17 @@ export interface PasteRefusal {
 }
 
 /** The copy of a block of a box goes into the selected box. Without one it is grey, as other copies are. */
-async function pasteBlock(backend: Backend, form: Form): Promise<undefined> {
+async function pasteBlock(backend: Backend, { form, firstId }: InnerBlock): Promise<undefined> {
   const selected = getSketch(backend).card(selectionStore.getState().selectedNode);
   const box = selected?.kind === 'each' ? selected.id : selected?.box;
   const what = { block: form.block, form };
   const apart = () => addCard(backend, what, { kind: 'apart' }, nextPlace(sceneNow(backend)));
   const added =
-    box === undefined ? await apart() : await addAt(backend, what, { box, behind: selected?.id });
+    box === undefined
+      ? await apart()
+      : await addAt(backend, what, { box, behind: selected?.id }, (sketch, id) =>
+          movedBlockCommands(sketch, id, firstId),
+        );
   if (box === undefined && typeof added === 'string') {
     showNote(added);
     return;

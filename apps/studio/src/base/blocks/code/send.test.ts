@@ -36,6 +36,8 @@ test.each([
   [{ errors: [{ message: 'No such field' }] }, {}, 'No such field'],
   [{ data: { create: null }, errors: [{ message: 'Denied' }] }, {}, 'Denied'],
   [{ data: { create: 1 }, errors: [{ message: 'Slow' }] }, {}, undefined],
+  [{ created: 3, errors: ['Row 4 was skipped'] }, {}, undefined],
+  [{ total_created: 0, errors: [{ message: 'No row fits' }] }, {}, 'No row fits'],
   [{ ok: true, errors: [] }, {}, undefined],
   [{ ok: false }, { acceptsRefusals: true }, undefined],
   [{ status: 'error', message: 'Full' }, { failsIf: { field: ['status'], is: 'error' } }, 'Full'],

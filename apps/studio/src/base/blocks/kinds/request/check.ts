@@ -6,8 +6,8 @@ import { isWayUnknown } from './page-ends.ts';
 
 function pagesFindingsOf({ pages }: FormOfKind<'request'>): FormFinding[] {
   if (pages === undefined) return [];
-  const { by, next = [], parameter = '', isTested } = pages;
-  if ((by === 'cursor' || by === 'last-item') && next.length === 0)
+  const { by, next, parameter = '', isTested } = pages;
+  if (by === 'link' ? next?.length === 0 : /^(?:cursor|last-item)$/u.test(by) && !next?.length)
     return [missingValue('pages.next', 'Say which field leads to the next page.')];
   if (by !== 'link' && parameter === '')
     return [missingValue('pages.parameter', 'Say under which name the request carries it.')];
@@ -15,7 +15,7 @@ function pagesFindingsOf({ pages }: FormOfKind<'request'>): FormFinding[] {
   const headline = isWayUnknown(pages)
     ? ([
         'The way to the next page is not known, and so is untested.',
-        'A run fails once the list may have a second page. Choose the way, or press Send it while the list has two pages.',
+        'A run fails unless its page says that it is the last. Choose the way, or press Send it while the list has two pages.',
       ] as const)
     : ([
         'The way to the next page is untested.',

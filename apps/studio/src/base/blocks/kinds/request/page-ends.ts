@@ -1,7 +1,7 @@
 /** Decides whether a page is the last one. A list ends only on evidence. */
 import type { Pages } from '../../../document/forms.ts';
 import { numberOf, shortText } from '../../code/read-as.ts';
-import { flagOf, isNoPosition, LINK_HEADER, type Sign, wordsOfPath } from './page-signs.ts';
+import { flagOf, isNoPosition, type Sign, wordsOfPath } from './page-signs.ts';
 
 /** How far the list has been read, with the page that is judged. */
 export interface Progress {
@@ -25,7 +25,8 @@ const flagOfMore = (signs: readonly Sign[]): Sign | undefined =>
   isFlagged(signs, 'hasMore', true) ??
   isFlagged(signs, 'isLast', false) ??
   isFlagged(signs, 'isCutShort', true) ??
-  isFlagged(signs, 'isDone', false);
+  isFlagged(signs, 'isDone', false) ??
+  signs.find(({ kind, value }) => kind === 'remaining' && Number(value) > 0);
 
 // Such a page is the last, even if it has a cursor.
 export const saysNoMore = (signs: readonly Sign[]): boolean =>
@@ -39,24 +40,43 @@ function totalsOf(signs: readonly Sign[], { items, pages }: Progress) {
   });
 }
 
-// A count that equals the page's length may be that of the page, and so proves nothing.
-export function hasCountedAll(signs: readonly Sign[], progress: Progress): boolean {
-  if (signs.some(({ path, value }) => path[0] === LINK_HEADER && value === null)) return true;
+// The totals that what was read has reached. A bare count may be that of the page, and so is left out.
+function reachedTotalsOf(signs: readonly Sign[], progress: Progress) {
   const totals = totalsOf(signs, progress);
-  return (
-    flagOfMore(signs) === undefined &&
-    totals.every(({ read, total }) => read >= total) &&
-    totals.some(
-      ({ sign, read, total }) =>
-        read === total &&
-        (sign.kind === 'pageTotal' || total !== progress.length) &&
-        /total|pages|last page/u.test(wordsOfPath(sign.path)),
-    )
+  const isOpen =
+    signs.some(({ kind }) => kind === 'isLowerBound') ||
+    totals.some(({ read, total }) => read < total);
+  return totals.filter(
+    ({ sign, read, total }) =>
+      !isOpen && read === total && /total|pages|last page|found/u.test(wordsOfPath(sign.path)),
   );
 }
 
-export const mayHaveReachedTotal = (signs: readonly Sign[], progress: Progress): boolean =>
-  totalsOf(signs, progress).some(({ read, total }) => read === total);
+export const hasReachedTotal = (signs: readonly Sign[], progress: Progress): boolean =>
+  reachedTotalsOf(signs, progress).length > 0;
+
+// As hasReachedTotal, but not by a total that equals the page's length.
+export const hasCountedAll = (signs: readonly Sign[], progress: Progress): boolean =>
+  reachedTotalsOf(signs, progress).some(
+    ({ sign, total }) => sign.kind === 'pageTotal' || total !== progress.length,
+  );
+
+// Deleting an item moves later ones onto pages that were read already, so a count would skip them.
+export function checkNotShrunk(
+  before: readonly Sign[],
+  read: Progress,
+  now: readonly Sign[],
+): void {
+  for (const { sign, total } of totalsOf(before, read)) {
+    const left = numberOf(now.find(({ path }) => path.join() === sign.path.join())?.value) ?? 0;
+    // Some services give the total 0 behind the last page.
+    if (sign.kind === 'itemTotal' && total > (read.items ?? 0) && left > 0 && left < total)
+      throw new Error(
+        `The list changed while it was read: ${nameOfPath(sign.path)} fell from ${total} to ${left}, ` +
+          'so items may have been skipped. Run it again.',
+      );
+  }
+}
 
 // The member by which a page still says that there is more. If the list grows while it is read, its
 // total does too, so only what the first page has also promised counts as missing.
@@ -88,25 +108,31 @@ export function moreError(number: number, { path, value, kind }: Sign, read: num
   );
 }
 
-export const isWayUnknown = ({ by, next = [] }: Pages): boolean =>
-  by === 'link' && next.length === 0;
+export const isWayUnknown = ({ by, next }: Pages): boolean => by === 'link' && next === undefined;
 
-// Without a way to the next page, a page that says nothing is the last only if it is clearly not full.
+// Judges a first page that lacks the link or the cursor, on a way that has never led to a second page.
 export function checkSilentPage(
+  pages: Pages,
   signs: readonly Sign[],
   progress: Progress,
   askedSizes: readonly unknown[],
 ): void {
   const { length } = progress;
   const hasEnded =
+    length === 0 ||
     saysNoMore(signs) ||
     signs.some(({ kind, value }) => kind === 'next' && isNoPosition(value)) ||
-    totalsOf(signs, progress).some(
-      ({ sign, read, total }) => read === total && wordsOfPath(sign.path).includes('total'),
-    );
-  const mayBeFull = length >= FULL_PAGE_MIN || askedSizes.some((size) => numberOf(size) === length);
-  if (!hasEnded && mayBeFull)
+    hasReachedTotal(signs, progress);
+  if (hasEnded) return;
+  const page = `Page 1 has ${length === 1 ? '1 item' : `${length} items`}`;
+  if (isWayUnknown(pages))
     throw new Error(
-      `Page 1 has ${length} items, and does not say whether there are more. Choose the way under “Pages by”.`,
+      `${page}, and does not say whether there are more. Choose the way under “Pages by”.`,
+    );
+  // The author has said how the service marks a next page, but may have mistaken the name.
+  if (length >= FULL_PAGE_MIN || askedSizes.some((size) => numberOf(size) === length))
+    throw new Error(
+      `${page}, and lacks ${nameOfPath(pages.next ?? [])}, which has never led to a second page. ` +
+        'Correct “Next from”, or press “Send it” with a page size that gives two pages.',
     );
 }

@@ -15,20 +15,28 @@ export interface Sign extends Member {
 
 export const LINK_HEADER = 'header:link';
 const MEMBER_DEPTH_MAX = 6;
+const ABOUT_PAGES = /meta|pag|info|cursor|link|next|context/iu;
 
 // Each pattern is tested on the words of a member's path, such as "meta has more". The first one decides.
 const SIGN_NAMES = {
-  unrelated: /\b(?:prev|previous|before|sync|delta|retry|rate|ratelimit)\b| (?:at|date|time)$/u,
+  unrelated: new RegExp(
+    '^(?!.*\\bnext (?:start|page|since|before|from)\\b).*' +
+      '(?:\\b(?:prev|previous|before|sync|delta|retry|rate|ratelimit)\\b| (?:at|date|time)$)',
+    'u',
+  ),
   hasMore:
     /\b(?:has more|has next|next page exists)\b|\bmore(?: (?:items|results|records|pages|available)\b.*)?$/u,
   isLast: /\b(?:is last|is last page|end of stream)$/u,
   // These two may be about something else, so they never end a list.
   isCutShort: /\b(?:truncated|incomplete results)$/u,
   isDone: /\b(?:done|last|complete)$/u,
+  remaining: /^(?:meta |pag\w+ )?(?:items |records |results )?remaining(?: count| items)?$/u,
+  isLowerBound: /\btotal (?:relation|is capped|capped)$/u,
   next: /\b(?:next|nextlink|continuation|continue|last evaluated)\b/u,
   pageTotal: /\b(?:total ?pages|pages|last page|page count|pages count)$/u,
   itemTotal: new RegExp(
-    '\\b(?:total|nb hits|total (?:items|results|size|entries|elements|records|hits|value))$' +
+    '\\b(?:total|nb hits|num found|num results)$' +
+      '|\\btotal (?:items|results|size|entries|elements|records|rows|hits|value)$' +
       '|(?:^|\\b(?:total|meta|odata|pagination|paging|info) )count$',
     'u',
   ),
@@ -65,14 +73,15 @@ export const isItemList = (value: unknown): value is unknown[] =>
 
 // The header Link counts as its next link. It is null if the header shows that there is none.
 function linkInHeader(header: string): string | null | undefined {
-  let isAboutPages = false;
+  const links = new Map<string, string | undefined>();
   for (const [, link, parameters = ''] of header.matchAll(/<([^>]*)>([^<]*)/gu)) {
     const [, quoted, bare] = /;\s*rel\s*=\s*(?:"([^"]*)"|([^\s;,]+))/iu.exec(parameters) ?? [];
     const relations = (quoted ?? bare ?? '').toLowerCase().split(' ');
     if (relations.includes('next')) return /;\s*results="?false/iu.test(parameters) ? null : link;
-    isAboutPages ||= relations.some((relation) => /^(?:prev|previous|first|last)$/u.test(relation));
+    for (const relation of relations) links.set(relation, link);
   }
-  return isAboutPages ? null : undefined;
+  const isOnlyPage = links.has('first') && links.get('first') === links.get('last');
+  return links.has('prev') || links.has('previous') || isOnlyPage ? null : undefined;
 }
 
 export function valueOnPage(
@@ -104,6 +113,8 @@ function kindOfSign(words: string, value: unknown): SignKind | undefined {
     isLast: isFlag,
     isCutShort: isFlag,
     isDone: isFlag,
+    remaining: isCount,
+    isLowerBound: value === 'gte' || value === true,
     next: true,
     pageTotal: isCount,
     itemTotal: isCount,
@@ -146,6 +157,10 @@ export function signsOf(
     if (shared === -1) return [];
     const words = path[0] === LINK_HEADER ? 'next' : wordsOfPath(path.slice(shared));
     const kind = kindOfSign(words, value);
-    return kind === undefined || kind === 'unrelated' ? [] : [{ path, value, kind }];
+    if (kind === undefined || kind === 'unrelated') return [];
+    // A flag inside another member, such as facets, may be about that one, and so does not end the list.
+    const isAside = !path.slice(shared, -1).every((name) => ABOUT_PAGES.test(name));
+    const isEnd = flagOf(value) === (kind === 'isLast') && /^(?:hasMore|isLast)$/u.test(kind);
+    return isAside && isEnd ? [] : [{ path, value, kind }];
   });
 }

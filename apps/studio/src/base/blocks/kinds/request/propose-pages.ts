@@ -7,7 +7,7 @@ import { signOfMore } from './page-ends.ts';
 import {
   isItemList,
   isNoPosition,
-  LINK_HEADER,
+  type Member,
   membersOf,
   type Sign,
   signsOf,
@@ -69,14 +69,27 @@ const isLink = ({ value, path }: Sign): boolean =>
     ? path.at(-1) === 'next'
     : /^(?:https?:\/\/|\/[\w.-]+[/?]|\?)/u.test(String(value)));
 
+const SIDE_LIST = /error|warning|include|facet|^(?:fields|columns)$/iu;
+const USUAL_LIST = /^(?:data|items|results?|records|values?|resources|rows|hits|nodes|entries)$/iu;
+
+/** The list of the items. A length says nothing, so there is none if names and contents leave several. */
+function listAmong(members: readonly Member[]) {
+  let lists = members.flatMap(({ path, value }) => (isItemList(value) ? { path, value } : []));
+  const preferences: readonly ((list: (typeof lists)[number]) => boolean)[] = [
+    ({ path }) => !path.some((name) => SIDE_LIST.test(name)),
+    ({ path }) => USUAL_LIST.test(path.at(-1) ?? ''),
+    ({ value }) => value.every(isRecord),
+  ];
+  for (const isPreferred of preferences)
+    if (lists.some(isPreferred)) lists = lists.filter(isPreferred);
+  return lists.length === 1 ? lists[0] : undefined;
+}
+
 /** @param chosen the way that its author has chosen */
 export function proposePages(request: Request, page?: FirstPage, chosen?: Pages['by']): Pages {
   const { body, headers = new Headers() } = page ?? {};
   const members = membersOf(body);
-  const [list] = members
-    .flatMap(({ path, value }) => (isItemList(value) ? { path, value } : []))
-    .toSorted((a, b) => b.value.length - a.value.length);
-  const { path: items = [], value: found = [] } = list ?? {};
+  const { path: items = [], value: found = [] } = listAmong(members) ?? {};
   const signs = signsOf({ body, headers }, items);
   // A pointer with a value comes first, and among those, one that is called next.
   const rankOf = ({ kind, value }: Sign) =>
@@ -118,7 +131,7 @@ export function proposePages(request: Request, page?: FirstPage, chosen?: Pages[
   const by = chosen ?? ways.find(([, evidence]) => evidence !== undefined)?.[0] ?? 'link';
   const common = { by, items, atMost: PAGES_DEFAULT };
   if (by === 'link') {
-    const next = link?.path ?? (chosen && [LINK_HEADER]);
+    const next = link?.path ?? (chosen && []);
     return next === undefined ? common : { ...common, next };
   }
   if (by === 'offset' || by === 'number')

@@ -168,6 +168,14 @@ export const PAGED_SERVICES: readonly PagedService[] = [
     serve: by('offset', ({ list, total }) => ({ body: { members: list, total_items: total } })),
   },
   {
+    name: 'SCIM, which counts items from 1',
+    serve: ({ given }, total) => {
+      const { list, start } = pageAt(Number(given['startIndex'] ?? 1) - 1, total);
+      const Resources = list.length > 0 ? list : undefined;
+      return { body: { schemas: ['list'], totalResults: total, startIndex: start + 1, Resources } };
+    },
+  },
+  {
     name: 'Sentry',
     serve: by('cursor', ({ list, token, total }) => ({
       body: list,
