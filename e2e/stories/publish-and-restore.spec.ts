@@ -62,6 +62,22 @@ test('a run leaves the canvas when its code is edited or restored', async ({
   }
 });
 
+test('a run whose program cannot be loaded leaves the canvas at an edit of the code', async ({
+  api,
+  page,
+  studio,
+}) => {
+  await api.putFunction('sq', 'export default (x) => x * x');
+  await api.putDag('square', { nodes: [{ id: 'sq', function: 'sq', arguments: { x: 6 } }] });
+  await page.route(/\/invocations\/[^/]+\/program/u, (route) => route.abort());
+  await studio.openDag('square');
+  await studio.run();
+  await studio.expectResult(36);
+  await studio.selectNode('sq');
+  await studio.typeSource('export default (x) => x + 100');
+  await expect(page.getByTestId('provenance')).toBeHidden();
+});
+
 test('a restore takes back the path and the drawing of one publish', async ({
   api,
   page,
