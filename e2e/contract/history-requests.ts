@@ -19,8 +19,8 @@ export async function findRuns(api: ApiDriver, filter: Record<string, string>): 
 }
 
 /** A key's history across all pages. On a busy machine a page may end before its limit. */
-export async function wholeKeyHistory(api: ApiDriver, key: string) {
-  const path = `keys/${key}/history?limit=200`;
+export async function wholeKeyHistory(api: ApiDriver, key: string, limit = 200) {
+  const path = `keys/${key}/history?limit=${limit}`;
   const whole = await read(api, path);
   for (let { cursor } = whole; cursor !== undefined;) {
     const page = await read(api, `${path}&cursor=${cursor}`);

@@ -28,9 +28,8 @@ async function expectCountOfValue(api: ApiDriver, key: string, total: number): P
   const { value } = await read(api, `keys/${key}`);
   const { updates, writes } = await wholeKeyHistory(api, key);
   expect(updates, key).toEqual({ total, lost: total - (500 - value) });
-  const page = await read(api, `keys/${key}/history?limit=200`);
-  if (page.cursor === undefined)
-    expect(page.writes.filter(({ lost }) => lost).length, key).toBe(updates.lost);
+  const paged = await wholeKeyHistory(api, key, 20);
+  expect(paged.writes.filter(({ lost }) => lost).length, key).toBe(updates.lost);
   const marked = writes.filter(({ lostUpdate }) => lostUpdate !== undefined);
   expect(marked.length > 0, key).toBe(updates.lost > 0);
   expect(new Set(await markedRuns(api, key))).toEqual(new Set(marked.map((one) => one.invocation)));

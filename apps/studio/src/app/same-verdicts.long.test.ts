@@ -25,6 +25,8 @@ interface Order {
   readonly reads: readonly boolean[];
   /** Whose turn it is. A run gets, puts and commits. */
   readonly turns: readonly number[];
+  /** By run, what it puts. */
+  readonly values?: readonly number[];
 }
 
 /** The turns with what each does. A blind put skips its first turn. */
@@ -45,7 +47,7 @@ async function playInLab(order: Order) {
   const played = experiment.parse({
     stormglass: 1,
     dag: { name: 'main', nodes: [{ id: 'f0', function: 'f0' }], edges: [] },
-    functions: VALUES.map((value, run) => ({
+    functions: (order.values ?? VALUES).map((value, run) => ({
       name: `f${run}`,
       source: `export default async (cloud) => {
         ${order.reads[run] ? "await cloud.get('k');" : ''} await cloud.put('k', ${value}) }`,
@@ -102,7 +104,7 @@ function ofHistory({ records }: PlayResult) {
 async function ofStory(order: Order) {
   const lines = stepsOf(order).map(
     ({ run, step }) =>
-      `${RUNS[run]}.f@${'ABC'[run]} ${['get k', `put k=${VALUES[run]}`, `get end${run}`][step]}`,
+      `${RUNS[run]}.f@${'ABC'[run]} ${['get k', `put k=${(order.values ?? VALUES)[run]}`, `get end${run}`][step]}`,
   );
   const story = await playStory(['init k=100', ...lines], order.level);
   return verdictsOf(storyStateOf(story, story.events, 'k'));
@@ -154,6 +156,8 @@ test('so does any order', async () => {
   const order = fc.record({
     level: fc.constantFrom('lww', 'causal'),
     reads: fc.tuple(fc.boolean(), fc.boolean(), fc.boolean()),
+    // Two runs that count put the same value.
+    values: fc.constantFrom(VALUES, [99, 99, 99], [99, 99, 98], [100, 99, 100]),
     turns: fc.shuffledSubarray(OVERLAPPING, { minLength: OVERLAPPING.length }),
   });
   await fc.assert(

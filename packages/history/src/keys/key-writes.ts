@@ -41,8 +41,8 @@ export function readKeyWrites(
   const commits = commitsWithin(reader, keyText, period);
   const { missed } = missedBy(reader, keyText, commits);
   const search = { fromMs: 0, isLate: searchDeadline() };
-  const judged = period.beforeUs < Infinity ? undefined : updatesOfKey(store, key, search, reader);
-  const lost = judged?.updates.filter(({ isLost }) => isLost) ?? [];
+  const { updates, incomplete } = updatesOfKey(store, key, search, reader);
+  const lost = updates.filter(({ isLost }) => isLost);
   const lostAt = new Set(lost.map(({ invocation, atMs }) => `${invocation} ${atMs}`));
   const writes = commits.map((commit): KeyWrite => {
     const { etag = '', version, timeUs, invocation, event, preview, read } = commit;
@@ -61,8 +61,8 @@ export function readKeyWrites(
       ...(lostAt.has(`${invocation} ${timeUs / 1_000}`) && { lost: true }),
     };
   });
-  if (judged === undefined) return { writes, updates: undefined };
-  const { updates, incomplete } = judged;
+  // Only the first page has the counts.
+  if (period.beforeUs < Infinity) return { writes, updates: undefined };
   return {
     writes,
     updates: { total: updates.length, lost: lost.length, ...(incomplete && { incomplete }) },

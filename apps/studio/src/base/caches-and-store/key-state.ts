@@ -1,6 +1,7 @@
 /**
  * A key's copies, its concurrent writes and its lost updates. Step, a key's page, Live, the Lab and the
- * lessons all convert their accesses to this input, so they cannot disagree. Pure.
+ * lessons all convert their accesses to this input. Where the server has judged a write, its verdict holds.
+ * `app/same-verdicts.long.test.ts` checks that the two agree. Pure.
  */
 import type { VersionVector } from '@stormglass/contract';
 import { LWW_WRITER } from '@stormglass/core';

@@ -12,6 +12,7 @@ import { identityOf } from '../../base/clock-glyph/vector-columns.ts';
 import { isTagged } from '../../base/clock-glyph/version-graph.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { type KeyAccess, keyStateOf } from '../../base/caches-and-store/key-state.ts';
+import { joinOf } from '../../base/clock-glyph/vector-order.ts';
 
 /** One value of the key. A sibling has one row, however many stored versions keep it. */
 export interface KeyRow {
@@ -71,6 +72,23 @@ function rowsOf(versions: readonly KeyVersion[], writes: readonly KeyWrite[]): K
   return [...stored, ...losers].toSorted((a, b) => a.at.localeCompare(b.at));
 }
 
+/** Cuts the rows wherever all later ones cover all earlier ones, since grouping compares every pair. */
+function stretchesOf(rows: readonly KeyRow[]): (readonly KeyRow[])[] {
+  if (rows.some(({ version }) => isTagged(version))) return [rows];
+  const stretches: { rows: KeyRow[]; join: VersionVector }[] = [];
+  for (const row of rows) {
+    let own = { rows: [row], join: joinOf([stretches.at(-1)?.join ?? {}, row.version]) };
+    // Each join includes those before it. A row that has missed one is concurrent with that stretch.
+    const isAfter = (join: VersionVector) => compareVersions(row.version, join) === 'after';
+    for (let last = stretches.at(-1); last && !isAfter(last.join); last = stretches.at(-1)) {
+      own = { rows: [...last.rows, ...own.rows], join: own.join };
+      stretches.pop();
+    }
+    stretches.push(own);
+  }
+  return stretches.map((stretch) => stretch.rows);
+}
+
 /**
  * Newest first, with concurrent rows in one group. Timestamps cannot show that, so such rows stand alone.
  * @param versions newest first
@@ -80,18 +98,21 @@ export function groupsOf(
   writes: readonly KeyWrite[],
 ): readonly (readonly KeyRow[])[] {
   const ages = Map.groupBy(rowsOf(versions, writes), ({ age }) => age);
-  return [...ages.values()].toReversed().flatMap((rows) => {
-    if (rows.every(({ version }) => isTagged(version)))
-      return rows.map((row) => [row]).toReversed();
-    const accesses = rows.map((row, at): KeyAccess & { row: KeyRow } => ({
-      row,
-      version: row.version,
-      name: '',
-      run: `${at}`,
-      operation: 'put',
-    }));
-    return keyStateOf(accesses).groups.map((group) => group.map(({ row }) => row).toReversed());
-  });
+  return [...ages.values()]
+    .flatMap(stretchesOf)
+    .toReversed()
+    .flatMap((rows) => {
+      if (rows.every(({ version }) => isTagged(version)))
+        return rows.map((row) => [row]).toReversed();
+      const accesses = rows.map((row, at): KeyAccess & { row: KeyRow } => ({
+        row,
+        version: row.version,
+        name: '',
+        run: `${at}`,
+        operation: 'put',
+      }));
+      return keyStateOf(accesses).groups.map((group) => group.map(({ row }) => row).toReversed());
+    });
 }
 
 export const REWRITTEN =
