@@ -12,12 +12,19 @@ const failing = (node: string, error: object) => ({
   outcome: { error: { type: 'function-failed', detail: 'It threw.', node, error } },
 });
 const LOST = { marks: { 'lost-update': [{ key: 'stock' }] } };
+const TIMED_OUT = {
+  kind: 'fetch.finished',
+  method: 'POST',
+  url: 'https://bank.example/charge',
+  delivery: 'unknown',
+};
 const BOOM = { name: 'Error', message: 'boom', stack: '' };
 const writes = ['a', 'b'].map((key, seq) => ({ key, seq, operation: 'put' }));
 
 test.each([
   [{ nodes: new Map([['hold', { reads: [], writes }]]) }, 'Done. Wrote 2 keys.'],
   [{}, 'Done.'],
+  [{ records: [TIMED_OUT] }, 'Done. Got no answer to POST /charge.'],
   [LOST, 'Done, but with a lost update on stock.'],
   [{ ...LOST, ...failing('pay', BOOM) }, 'pay failed: boom'],
   [failing('pay', { ...BOOM, name: 'TypeError' }), 'pay failed: TypeError: boom'],

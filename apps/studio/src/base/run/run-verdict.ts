@@ -44,6 +44,11 @@ function blockOf({ node: path = '', thrown }: RunFailure, { program, nodes }: Ju
   return sentence && { card: box?.id ?? node.id, call, sentence, hasBadInput, isOfBox };
 }
 
+interface Shortfall {
+  /** Such as `1 of 5 items failed`. */
+  readonly shortfall: string | undefined;
+}
+
 export type RunVerdict =
   /** The run has stopped itself. The long reason stands below the headline. */
   | { readonly kind: 'stopped'; readonly failure: RunFailure; readonly cause: string }
@@ -53,14 +58,13 @@ export type RunVerdict =
       readonly cause: string;
       readonly block: ReturnType<typeof blockOf>;
     }
-  | { readonly kind: 'anomaly'; readonly name: string; readonly keys: readonly string[] }
-  | ({ readonly kind: 'refused' } & NonNullable<ReturnType<typeof refusalOf>>)
-  | {
-      readonly kind: 'done';
-      /** Such as `1 of 5 items failed`. */
-      readonly shortfall: string | undefined;
-      readonly operations: RunOperations;
-    }
+  | ({
+      readonly kind: 'anomaly';
+      readonly name: string;
+      readonly keys: readonly string[];
+    } & Shortfall)
+  | ({ readonly kind: 'refused' } & NonNullable<ReturnType<typeof refusalOf>> & Shortfall)
+  | ({ readonly kind: 'done'; readonly operations: RunOperations } & Shortfall)
   | { readonly kind: 'waiting' | 'running'; readonly nodes: readonly string[] }
   | { readonly kind: 'on-hold' | 'queued' | 'cancelled' };
 
@@ -90,7 +94,10 @@ function operationsOf({ nodes, records, outcome }: JudgedRun): RunOperations {
     // A new attempt gets the recorded responses of the one before, and sends those requests no second time.
     requests: records
       .filter((record) => record.kind === 'fetch.finished')
-      .filter(({ status, replayed }) => status !== undefined && !replayed),
+      .filter(
+        ({ status, delivery, replayed }) =>
+          (status !== undefined || delivery === 'unknown') && !replayed,
+      ),
     written: calls
       .flatMap(({ writes, uncommitted }) =>
         writes.filter((write) => uncommitted?.has(write) !== true),
@@ -108,16 +115,17 @@ export function runVerdictOf(run: JudgedRun): RunVerdict {
   const failure = runFailureOf(summary, outcome, nodes);
   if (failure !== undefined) return failedVerdict(failure, run);
   const [anomaly] = anomaliesOf(run);
+  const shortfall = status === 'succeeded' ? shortfallOf(summaryOf(run.records)) : undefined;
   if (anomaly !== undefined && status === 'succeeded') {
     const name = anomaly.mark === 'lost-update' ? 'a lost update' : anomaly.name;
-    return { kind: 'anomaly', name, keys: anomaly.keys };
+    return { kind: 'anomaly', name, keys: anomaly.keys, shortfall };
   }
   if (status === 'succeeded') {
     const refusal = refusalOf(run.program, nodes);
-    if (refusal !== undefined) return { kind: 'refused', ...refusal };
+    if (refusal !== undefined) return { kind: 'refused', ...refusal, shortfall };
     return {
       kind: 'done',
-      shortfall: shortfallOf(summaryOf(run.records)),
+      shortfall,
       operations: operationsOf(run),
     };
   }
@@ -129,6 +137,9 @@ export function runVerdictOf(run: JudgedRun): RunVerdict {
   const running = [...nodes.values()].filter((node) => node.status === 'running');
   return { kind: 'running', nodes: running.map(({ node }) => node) };
 }
+
+const doneText = ({ shortfall }: Shortfall): string =>
+  shortfall ? `Done, but ${shortfall}.` : 'Done.';
 
 /** The verdict as a sentence, with the stored names of nodes. */
 export function verdictText(verdict: RunVerdict): string {
@@ -145,13 +156,11 @@ export function verdictText(verdict: RunVerdict): string {
       return `${place ?? 'The run'} failed: ${verdict.cause}`;
     }
     case 'anomaly':
-      return `Done, but with ${verdict.name} on ${nodesText(verdict.keys)}.`;
+      return `Done, but ${verdict.shortfall ? `${verdict.shortfall}, and ` : ''}with ${verdict.name} on ${nodesText(verdict.keys)}.`;
     case 'refused':
-      return `Done. ${verdict.text}.`;
-    case 'done': {
-      const { shortfall, operations } = verdict;
-      return `Done${shortfall ? `, but ${shortfall}` : ''}. ${operationsText(operations)}`.trim();
-    }
+      return `${doneText(verdict)} ${verdict.text}.`;
+    case 'done':
+      return `${doneText(verdict)} ${operationsText(verdict.operations)}`.trim();
     case 'waiting':
       return `Waiting ${verdict.nodes.length > 0 ? `at ${nodesText(verdict.nodes)}` : 'for its start'}.`;
     case 'running':

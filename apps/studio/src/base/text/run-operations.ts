@@ -8,6 +8,8 @@ export interface RunOperations {
     readonly url: string;
     /** A dry run sends every request that it does not hold. */
     readonly notSent?: string | undefined;
+    /** `unknown` if it was sent, and no response came. */
+    readonly delivery?: string | undefined;
   }[];
   /** Oldest first. */
   readonly written: readonly { readonly key: string; readonly operation: string }[];
@@ -38,8 +40,8 @@ function keysText(keys: readonly string[]): string {
 /** The run's requests, which cannot be undone, and then its writes and reads. Empty without any. */
 export function operationsText({ requests, written, read, isDryRun }: RunOperations): string {
   const [write, remove] = isDryRun ? ['would write', 'would delete'] : ['wrote', 'deleted'];
-  const { sent, held, reused } = Object.groupBy(requests, ({ notSent }) => {
-    if (notSent === undefined) return 'sent';
+  const { sent, unanswered, held, reused } = Object.groupBy(requests, ({ notSent, delivery }) => {
+    if (notSent === undefined) return delivery === 'unknown' ? 'unanswered' : 'sent';
     return notSent === 'recorded' && !isDryRun ? 'reused' : 'held';
   });
   // The last write of a key decides whether the run leaves a value in it.
@@ -48,6 +50,7 @@ export function operationsText({ requests, written, read, isDryRun }: RunOperati
     last.get(key) === 'delete' ? 'deleted' : 'kept',
   );
   const operations = [
+    ...(unanswered ? [`got no answer to ${requestsText(unanswered)}`] : []),
     ...(sent ? [`sent ${requestsText(sent)}`] : []),
     ...(reused ? [`reused the response to ${requestsText(reused)}`] : []),
     ...(held ? [`would send ${requestsText(held)}`] : []),
