@@ -1,7 +1,6 @@
 /** The workers that have ended without being asked to, and the runs that this has cost an attempt. */
 import { getClusterHistory, listInvocations } from '@stormglass/client';
 import type { ClusterChange, ClusterHistory } from '@stormglass/contract';
-import { countText } from '../text/format-amount.ts';
 import { timeText } from '../text/time-text.ts';
 import { nowOf, useBackend } from './backend.ts';
 import { useRequest } from './queries.ts';
@@ -28,8 +27,15 @@ export function useWorkerEnds(): readonly ClusterChange[] {
 export const workerEndText = ({ id, at }: ClusterChange, now: Date): string =>
   `${id} ended at ${timeText(at, now)} and was replaced`;
 
-/** Such as `3 runs started again`. `undefined` until they are counted. */
-export function useRestartedText({ id: worker, at }: ClusterChange): string | undefined {
+export interface Restarted {
+  /** Such as `Of the runs in progress, 3 started again.` */
+  readonly text: string;
+  /** When the oldest of them started. `undefined` if there is none. */
+  readonly from: string | undefined;
+}
+
+/** `undefined` until they are counted. A run's record does not say why it started again, so neither does this. */
+export function useRestarted({ id: worker, at }: ClusterChange): Restarted | undefined {
   const backend = useBackend();
   const atMs = Date.parse(at);
   const { value } = useRequest(
@@ -42,6 +48,7 @@ export function useRestartedText({ id: worker, at }: ClusterChange): string | un
     ({ startedAt, durationMs = Infinity }) => Date.parse(startedAt) + durationMs >= atMs,
   );
   if (runs === undefined) return undefined;
-  if (runs.length === 0) return 'No run started again';
-  return `${runs.length === RUNS_MAX ? 'At least ' : ''}${countText(runs.length, 'run')} started again`;
+  const isCut = value?.invocations.length === RUNS_MAX && runs.length > 0;
+  const count = `${isCut ? 'at least ' : ''}${runs.length === 0 ? 'none' : runs.length}`;
+  return { text: `Of the runs in progress, ${count} started again.`, from: runs.at(-1)?.startedAt };
 }

@@ -157,10 +157,10 @@ export function headlineOf({ dags, functions, triggers }: TrafficOverview): Heal
   }
   const runs = rows.reduce((sum, { row }) => sum + row.runs, 0);
   const refused = triggers.reduce((sum, row) => sum + refusedOf(row), 0);
-  const verdict = rows.some(({ row }) => row.failed > 0)
-    ? 'every failure is settled'
-    : rows.some(({ row }) => isUnread(row))
-      ? 'some are still being checked'
+  const verdict = rows.some(({ row }) => isUnread(row))
+    ? 'some are still being checked'
+    : rows.some(({ row }) => row.failed > 0)
+      ? 'every failure is settled'
       : 'none failed';
   const ran = runs === 0 ? `No run ${span}` : `${countText(runs, 'run')} ${span}, and ${verdict}`;
   const were = refused === 1 ? 'was' : 'were';

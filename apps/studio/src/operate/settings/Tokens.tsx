@@ -97,7 +97,7 @@ export function Tokens() {
   const change = useChange();
   const { value: tokens, problem } = useRequest(['tokens'], () => listTokens(backend));
   // Only a server with a token has sign-ins that end.
-  const hasToken = useAuth(({ person }) => typeof person?.until === 'string');
+  const hasToken = useAuth(({ person }) => person && typeof person.until === 'string');
   const [isAdding, setAdding] = useState(false);
   const [created, setCreated] = useState<TokenCreated>();
   const [deleting, setDeleting] = useState<string>();
@@ -124,7 +124,9 @@ export function Tokens() {
         footer={
           <Button data-testid="new-token" isDisabled={!hasToken} onPress={() => setAdding(true)}>
             <Plus size={16} aria-hidden />
-            {hasToken ? 'New token' : 'For tokens, start the server with STORMGLASS_TOKEN'}
+            {hasToken === false
+              ? 'For tokens, start the server with STORMGLASS_TOKEN'
+              : 'New token'}
           </Button>
         }
       />
