@@ -23,6 +23,7 @@ const [CHECK, OUTBOUND, RETURN, CONFIRM] = [
 ];
 
 const BOOKING = {
+  consistency: 'lww' as const,
   nodes: [
     { id: CHECK, function: 'countRemainingSeats' },
     { id: RETURN, function: 'reserveOneSeatIfAvailable' },

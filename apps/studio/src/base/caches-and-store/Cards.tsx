@@ -12,6 +12,10 @@ import styles from './Cards.module.css';
 
 /** A longer value is no figure, and gets smaller type. */
 const FIGURE_LENGTH_MAX = 8;
+/** Beside a longer key, a vector moves to the next line sooner, so that the key is not cut to a stub. */
+const KEY_LENGTH_MAX = 12;
+
+const isLongKey = (name = '') => name.length > KEY_LENGTH_MAX || undefined;
 
 /** A copy of a key, as a row of a cache or as a tile of the store. */
 export interface ShownCopy {
@@ -56,6 +60,7 @@ export const CopyRows = ({ rows }: { readonly rows: readonly (ShownCopy | undefi
       key={at}
       className={styles['held']}
       data-key={row?.name}
+      data-long-key={isLongKey(row?.name)}
       data-lead={(row && (row.isLead ?? at === 0)) || undefined}
       data-tone={row?.tone}
     >
@@ -175,6 +180,7 @@ export function StoreTile({ note, tone, version, isAbsent, rows, ...shown }: Sto
       data-anchor={`store store-${name.replaceAll(/\s/gu, '_')}`}
       data-place={`stored-${name}`}
       data-key={name}
+      data-long-key={isLongKey(name)}
       data-tone={tone}
       data-absent={isAbsent || undefined}
       data-testid={`stored-${name}`}
