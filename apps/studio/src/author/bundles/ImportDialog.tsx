@@ -180,7 +180,7 @@ function ImportForm({ name, bundle, onImported, onClose }: ImportFormProps) {
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button slot="close">Cancel</Button>
           <Button
             type="submit"
             form={form}

@@ -29,11 +29,9 @@ export function FormModal({ title, action, onSubmit, onClose, children }: FormMo
     if (response.ok) onClose();
     else setRefusal(response.problem.detail);
   }
+  const cancel = () => (!hasTyped || confirm('Discard what you have typed?')) && onClose();
   return (
-    <Modal
-      title={title}
-      onClose={() => (!hasTyped || confirm('Discard what you have typed?')) && onClose()}
-    >
+    <Modal title={title} onClose={cancel}>
       <form
         onInput={() => setTyped(true)}
         onSubmit={(event) => {
@@ -44,7 +42,7 @@ export function FormModal({ title, action, onSubmit, onClose, children }: FormMo
         {children}
         {refusal !== undefined && <p role="alert">{refusal}</p>}
         <div className={styles['actions']}>
-          <TouchButton onClick={onClose}>Cancel</TouchButton>
+          <TouchButton onClick={cancel}>Cancel</TouchButton>
           <TouchButton type="submit" variant="primary" aria-disabled={isPending}>
             {action}
           </TouchButton>

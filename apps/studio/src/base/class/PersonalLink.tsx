@@ -37,7 +37,7 @@ export function PersonalLink({ onClose }: { readonly onClose: () => void }) {
               .
             </p>
             <div className={styles['actions']}>
-              <TouchButton variant="plain" onClick={() => void revoke()}>
+              <TouchButton variant="plain" onClick={() => revoke()}>
                 Revoke it
               </TouchButton>
               <CopyLink link={link} />

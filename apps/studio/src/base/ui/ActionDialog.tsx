@@ -12,6 +12,7 @@ export interface ActionDialogProps {
   readonly action: string;
   readonly cancel?: string;
   readonly isWide?: boolean;
+  readonly isChanged?: boolean;
   readonly variant?: 'primary' | 'danger';
   /** Resolves to an error message, or to `undefined` on success. */
   readonly perform: () => Promise<string | undefined>;
@@ -36,10 +37,11 @@ export function ActionDialog(props: ActionDialogProps) {
       title={title}
       isOpen
       isWide={props.isWide}
+      isChanged={props.isChanged}
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>{props.cancel ?? 'Cancel'}</Button>
+          <Button slot="close">{props.cancel ?? 'Cancel'}</Button>
           <Button type="submit" form={form} variant={variant} isPending={isPending}>
             {action}
           </Button>

@@ -8,6 +8,7 @@ import {
   type ButtonProps as AriaButtonProps,
   type PressEvent,
 } from 'react-aria-components';
+import { pressOnce } from './press-once.ts';
 import { useRoleProps } from './token-role.ts';
 import { Tooltip } from './Tooltip.tsx';
 import styles from './Button.module.css';
@@ -22,7 +23,7 @@ function usePress({ onPress, isPending = false }: Pressable & { readonly isPendi
   return {
     isPending: isPending || isWorking,
     onPress(event: PressEvent) {
-      const work = onPress?.(event);
+      const work = pressOnce(() => onPress?.(event));
       if (!(work instanceof Promise)) return;
       setWorking(true);
       void work.finally(() => setWorking(false));

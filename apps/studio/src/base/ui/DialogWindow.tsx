@@ -10,9 +10,11 @@ export interface DialogProps {
   readonly title: string;
   readonly isWide?: boolean | undefined;
   readonly isOpen: boolean;
+  /** It has changes that typing alone does not show, such as a removed row. */
+  readonly isChanged?: boolean | undefined;
   readonly onClose: () => void;
   readonly children: ReactNode;
-  /** The buttons, with the confirming one last. */
+  /** The buttons, with the confirming one last. One with `slot="close"` closes as Esc does. */
   readonly actions: ReactNode;
 }
 
@@ -34,7 +36,7 @@ export function DialogWindow(props: DialogProps) {
       isDismissable
       onOpenChange={(open) => {
         if (open) return;
-        if (hasTyped) setAsking(!isAsking);
+        if (hasTyped || props.isChanged === true) setAsking(!isAsking);
         else onClose();
       }}
       className={styles['scrim'] ?? ''}

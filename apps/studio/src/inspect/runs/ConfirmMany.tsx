@@ -61,7 +61,7 @@ export function ConfirmMany({ group, question, onConfirm, onClose }: ConfirmMany
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button slot="close">Cancel</Button>
           <Button variant="primary" isDisabled={taken.length === 0} onPress={confirm}>
             {label}
           </Button>

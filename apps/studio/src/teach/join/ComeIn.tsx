@@ -50,7 +50,7 @@ export function ComeIn({ link, me: signedIn, onSignedIn }: ComeInProps) {
     else setPreview(me);
   }
   const proceed = signedIn && (
-    <TouchButton variant="plain" onClick={() => void onSignedIn(signedIn)}>
+    <TouchButton variant="plain" onClick={() => onSignedIn(signedIn)}>
       Continue as before
     </TouchButton>
   );

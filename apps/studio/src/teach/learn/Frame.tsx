@@ -143,7 +143,7 @@ export function LessonTools({ lesson }: { readonly lesson: Lesson }) {
         <span>Hand-out</span>
       </RouteLink>
       {!isPacked && (
-        <TouchButton variant="plain" title="Save as a file" onClick={() => void saveLesson(lesson)}>
+        <TouchButton variant="plain" title="Save as a file" onClick={() => saveLesson(lesson)}>
           <Download size={16} />
           <span>Save as a file</span>
         </TouchButton>

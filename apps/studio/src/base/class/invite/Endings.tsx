@@ -81,7 +81,7 @@ export function CloseClass({ onClosed }: { readonly onClosed: () => void }) {
             This deletes all people, answers and solutions, and everything in their spaces and the
             class space. It cannot be undone. The space <code>main</code> stays.
           </p>
-          <TouchButton onClick={() => void saveExport()}>Save the export first</TouchButton>
+          <TouchButton onClick={() => saveExport()}>Save the export first</TouchButton>
           <p role="status">{note}</p>
         </FormModal>
       )}

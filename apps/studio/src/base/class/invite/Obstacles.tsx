@@ -116,9 +116,7 @@ export function OneMorePlace({ invitation }: { readonly invitation: InvitationDe
   return (
     <p>
       All places are taken.{' '}
-      <TouchButton
-        onClick={() => void change('PATCH', `/invitations/${id}`, { peopleMax: people + 1 })}
-      >
+      <TouchButton onClick={() => change('PATCH', `/invitations/${id}`, { peopleMax: people + 1 })}>
         One more place
       </TouchButton>
     </p>

@@ -102,7 +102,7 @@ function Person({ person }: { readonly person: PersonSummary }) {
         data-danger
         aria-label={`Ask to leave: ${name}`}
         disabled={isFixed}
-        onClick={() => void change('DELETE', path)}
+        onClick={() => change('DELETE', path)}
       >
         Ask to leave
       </TouchButton>

@@ -74,12 +74,12 @@ function Controls({ question, here }: { readonly question: QuestionState; readon
         {status === 'open' && round > 1 && 'Talk to your neighbour. '}
         <b>{answered}</b> of {Math.max(here, answered)}. {status === 'closed' && 'Closed. '}
       </p>
-      <TouchButton variant="plain" onClick={() => void voteAgain()}>
+      <TouchButton variant="plain" onClick={() => voteAgain()}>
         Second vote <kbd>T</kbd>
       </TouchButton>
       <TouchButton
         variant="primary"
-        onClick={() => (status === 'shown' ? sendLead() : void setQuestionStatus('shown'))}
+        onClick={() => (status === 'shown' ? sendLead() : setQuestionStatus('shown'))}
       >
         {status === 'shown' ? 'Continue' : 'Reveal'}
       </TouchButton>

@@ -71,7 +71,7 @@ export function RunAgainDialog({ invocation, onClose }: RunAgainDialogProps) {
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button slot="close">Cancel</Button>
           {run !== undefined && given !== undefined && (
             <>
               <Button {...(!isWhole && { variant: 'primary' })} onPress={() => edit(run)}>

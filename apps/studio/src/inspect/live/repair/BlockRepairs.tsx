@@ -20,6 +20,7 @@ import { trafficStoreOf } from '../../../base/traffic/traffic-store.ts';
 import { Notice } from '../../../base/ui/Notice.tsx';
 import type { Offer } from './use-repairs.ts';
 import styles from './Repair.module.css';
+import { pressOnce } from '../../../base/ui/press-once.ts';
 
 function Replacement({ plan, lostKey }: { readonly plan: CountPlan; readonly lostKey: string }) {
   const { say, partsOf } = formWordsOf(useSketch().program);
@@ -71,7 +72,7 @@ export function BlockRepairs({ offer, put, lostKey, onApplied }: BlockRepairsPro
   const choices = [
     plan && (
       <li key="count">
-        <button type="button" data-testid="repair-count" onClick={() => void count()}>
+        <button type="button" data-testid="repair-count" onClick={() => void pressOnce(count)}>
           <Tally5 size={16} aria-hidden />
           <b>Count instead</b>
           <span>Loses nothing, and no run waits</span>

@@ -31,6 +31,7 @@ export function RuleEditor({ rule = BLANK, onSearch, onClose }: RuleEditorProps)
     onClose();
     onSearch();
   };
+  const [isChanged, setChanged] = useState(false);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
@@ -41,11 +42,12 @@ export function RuleEditor({ rule = BLANK, onSearch, onClose }: RuleEditorProps)
     <Dialog
       title="The rule"
       isWide
+      isChanged={isChanged}
       isOpen
       onClose={onClose}
       actions={
         <>
-          <Button onPress={onClose}>Cancel</Button>
+          <Button slot="close">Cancel</Button>
           <Button variant="primary" onPress={search}>
             Search now
           </Button>
@@ -61,7 +63,10 @@ export function RuleEditor({ rule = BLANK, onSearch, onClose }: RuleEditorProps)
               language="javascript"
               source={source}
               problem={undefined}
-              onChange={setSource}
+              onChange={(typed) => {
+                setSource(typed);
+                setChanged(true);
+              }}
             />
           </Suspense>
         </div>

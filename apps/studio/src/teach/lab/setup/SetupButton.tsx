@@ -17,11 +17,7 @@ export function SetupButton({ isInBar = false }: { readonly isInBar?: boolean })
   }
   return (
     <>
-      <Button
-        variant={isInBar ? 'plain' : 'outline'}
-        preventFocusOnPress
-        onPress={() => void show()}
-      >
+      <Button variant={isInBar ? 'plain' : 'outline'} preventFocusOnPress onPress={() => show()}>
         <Code size={15} aria-hidden />
         {isInBar ? <LongLabel>Code and data</LongLabel> : 'Code and data'}
       </Button>

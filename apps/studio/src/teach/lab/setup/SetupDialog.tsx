@@ -71,8 +71,10 @@ export function SetupDialog({ experiment, signatures, onClose }: SetupDialogProp
   const [draft, setDraft] = useState(experiment);
   const [change, setChange] = useState<PartChange>({});
   const [refusal, setRefusal] = useState<string>();
+  const [isChanged, setChanged] = useState(false);
   const onChange = (next: PartChange) => {
     setChange(next);
+    setChanged(true);
     setRefusal(undefined);
   };
   function select(id: string) {
@@ -90,6 +92,7 @@ export function SetupDialog({ experiment, signatures, onClose }: SetupDialogProp
       title="Code, inputs and data"
       action="Apply"
       isWide
+      isChanged={isChanged}
       perform={apply}
       onClose={onClose}
     >

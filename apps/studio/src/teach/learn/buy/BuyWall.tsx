@@ -219,7 +219,7 @@ function Controls({ round }: { readonly round: RoundState | undefined }) {
         type="button"
         data-due={!needsRepair}
         aria-disabled={isBusy}
-        onClick={() => isBusy || void openWithRepair(round?.repair)}
+        onClick={() => isBusy || openWithRepair(round?.repair)}
       >
         {round === undefined ? 'Open a round' : 'Next round'}
       </button>
@@ -228,7 +228,7 @@ function Controls({ round }: { readonly round: RoundState | undefined }) {
           type="button"
           data-due={needsRepair}
           aria-disabled={isBusy}
-          onClick={() => isBusy || void findRepairs().then(setFound)}
+          onClick={() => isBusy || findRepairs().then(setFound)}
         >
           {round.repair === undefined ? 'Repair it' : 'Other repairs'}
         </button>

@@ -41,11 +41,11 @@ export function LectureCard({ lecture }: { readonly lecture: LectureSummary }) {
           <p>{goal}</p>
         </div>
         {!isBuiltIn && (
-          <TouchButton variant="plain" aria-label={`Remove ${title}`} onClick={() => void remove()}>
+          <TouchButton variant="plain" aria-label={`Remove ${title}`} onClick={() => remove()}>
             Remove
           </TouchButton>
         )}
-        <TouchButton variant="plain" onClick={() => void save()}>
+        <TouchButton variant="plain" onClick={() => save()}>
           {isBuiltIn ? 'Make your own' : 'Save as a file'}
         </TouchButton>
         {leftItemOf(id) > 1 && (

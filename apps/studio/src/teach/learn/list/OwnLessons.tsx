@@ -93,7 +93,7 @@ export function RemoveLesson({ lesson: { id, title } }: { readonly lesson: Liste
     else showNotice(response.problem.detail);
   };
   return (
-    <TouchButton variant="plain" aria-label={`Remove ${title}`} onClick={() => void remove()}>
+    <TouchButton variant="plain" aria-label={`Remove ${title}`} onClick={() => remove()}>
       Remove
     </TouchButton>
   );

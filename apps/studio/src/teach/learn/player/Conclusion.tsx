@@ -161,7 +161,7 @@ function OnTheCluster({
         </>
       )}
       <div>
-        <TouchButton aria-disabled={isDisabled} onClick={() => isDisabled || void copy()}>
+        <TouchButton aria-disabled={isDisabled} onClick={() => isDisabled || copy()}>
           <Play size={16} />
           Try it on the cluster
         </TouchButton>

@@ -56,7 +56,6 @@ export function slideWordsOf(step: Step, isTold: boolean, isOver: boolean): Slid
     : { headline: question, prose: withoutQuestion(prose, question) };
 }
 
-/** The longest question that the server takes for a vote. */
 /** The longest text above a stage. Every slide leaves room for it, so that the stage does not move. */
 export function longestTextOf({ steps, task }: Lesson, excerpt: Excerpt | undefined): string {
   const isTold = excerpt?.isTold === true;

@@ -138,7 +138,7 @@ function Share({ lesson: { id, task }, solution }: SolutionProps) {
   };
   return (
     <div className={styles['share']}>
-      <TouchButton variant="plain" onClick={() => void share()}>
+      <TouchButton variant="plain" onClick={() => share()}>
         <Link size={16} />
         Share
       </TouchButton>
