@@ -87,7 +87,6 @@ test('an example runs, and its runs can be watched and reloaded', async ({
       { timeoutMs: 30_000, consistency: 'lww' },
     );
     await api.putDag(dag, {
-      consistency: 'causal',
       nodes: ['a', 'b'].map((id) => ({ id, function: wait })),
       edges: [{ from: 'a', to: 'b', parameter: 'before' }],
     });
