@@ -101,7 +101,7 @@ async function loadFunctionSteps(
   return steps.toReversed();
 }
 
-/** What held before a function's oldest archived step. If the archive has dropped that, it cannot be loaded. */
+/** The step before a function's oldest archived one. A version that was dropped cannot be loaded. */
 const stepBefore = (oldest: Step): Step =>
   oldest.kind === 'function' && oldest.version.version > 1
     ? { ...oldest, version: { ...oldest.version, version: oldest.version.version - 1 } }

@@ -106,7 +106,7 @@ function withoutRedundantElse(form: Form): Form {
 const addressOf = ({ method, url }: FormOf<'request'>): string =>
   `${method} ${typedText(url).split('?', 1).join('')}`;
 
-/** What *Send it* has seen of the pages holds only for that address. The query may change the page size. */
+/** A test of the pages holds only for its address. The query may change, since it has the page size. */
 function withoutStaleTest(before: Form, form: Form): Form {
   if (before.block !== 'request' || form.block !== 'request' || !form.pages?.isTested) return form;
   const { isTested: _stale, ...pages } = form.pages;

@@ -145,7 +145,7 @@ export function TrafficPicture(props: TrafficPictureProps) {
             ? 'Only a traced run tells which keys it read.'
             : 'No counted run has read a key.')
         }
-        cachesNote={traffic && sparedText(traffic.spared, isSampled(traffic))}
+        cachesNote={(traffic && sparedText(traffic.spared, isSampled(traffic))) ?? ''}
         noKeys={traffic && 'The most read keys show here.'}
         corner={<Motion sample={traffic?.sample} isReplay={isReplay} />}
       >
