@@ -37,6 +37,16 @@ function captionOn(a: Update, b: Update): Caption | undefined {
     : raceCaption(a, b);
 }
 
+/** A class has many concurrent writers, whose entries would take the room of the names and of the store. */
+const ENTRIES_MAX = 5;
+
+/** The writers whose entries are equal in two wide vectors. They do not affect the verdict. */
+function equalWritersOf(a: VersionVector, b: VersionVector): string[] {
+  const equal = Object.keys(a).filter((writer) => a[writer] === b[writer]);
+  const width = Object.keys({ ...a, ...b }).length;
+  return width > ENTRIES_MAX && equal.length < width ? equal : [];
+}
+
 interface UpdateCardsProps {
   /** One or two. */
   readonly updates: readonly Update[];
@@ -47,20 +57,27 @@ interface UpdateCardsProps {
 /** For the caches' floor. The cards' anchors are `cache-0` and `cache-1`. */
 export function UpdateCards({ updates, hasBadges, hidesReads }: UpdateCardsProps) {
   const [first, second] = updates;
+  const equal = first && second ? equalWritersOf(first.version, second.version) : [];
   const rows = updates.map((update, at) => ({
     ...writeOf(update),
+    version: Object.fromEntries(
+      Object.entries(update.version).filter(([writer]) => !equal.includes(writer)),
+    ),
     name: update.name,
     ...(hasBadges
       ? { badge: <RunBadge index={at} name={update.name} /> }
       : { label: capital(update.name) }),
     value: <Figure value={update.wrote} />,
   }));
+  const verdict = first && second && captionOn(first, second);
+  const caption =
+    verdict && equal.length > 0
+      ? { ...verdict, text: `${verdict.text} Equal entries are left out.` }
+      : verdict;
   // The table has the vectors of two puts. A lone one keeps its vector in its card.
   return updates.map((update, at) => (
     <Fragment key={at}>
-      {at === 1 && first && (
-        <ComparisonCard comparison={{ rows, caption: captionOn(first, update) }} />
-      )}
+      {at === 1 && <ComparisonCard comparison={{ rows, caption }} />}
       <CacheCard
         worker={update.worker ?? 'a worker'}
         anchor={`${at}`}
