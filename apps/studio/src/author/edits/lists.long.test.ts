@@ -429,3 +429,21 @@ test('after a kill, only the requests without an answer are repeated, with their
   const { keys } = await unwrap(listKeys(client, { prefix: settings.onlyNew.prefix }));
   expect(keys).toHaveLength(30);
 });
+
+test('a list whose offset counts from 1 grows after its first run, and each item is sent once', async () => {
+  let total = 3;
+  pageOf = (query) => {
+    const startIndex = Number(query.get('startIndex') ?? 1);
+    const Resources = withIds(...range(total)).slice(startIndex - 1, startIndex + 9);
+    return { body: { totalResults: total, startIndex, Resources } };
+  };
+  const pages: Pages = { by: 'offset', parameter: 'startIndex', items: ['Resources'], atMost: 3 };
+  const drawer = drawBox({ ...onlyNew(), list: { $field: 'feed.items' } });
+  drawer.change('feed', { block: 'request', method: 'GET', url: `http://${HOST}/feed`, pages });
+  const name = await publish(drawer);
+  await run(name);
+  total = 21;
+  await run(name);
+  await run(name);
+  expect(sentTo('/rows')).toEqual(range(21));
+});
