@@ -27,6 +27,7 @@ import { LectureControls } from './LectureControls.tsx';
 import { nameOf, withShortNames } from './updates.ts';
 import frame from '../present/Presenter.module.css';
 import styles from './Buy.module.css';
+import { pressOnce } from '../../../base/ui/press-once.ts';
 
 const BEFORE_ROUNDS: Headline = {
   text: TITLE,
@@ -219,7 +220,7 @@ function Controls({ round }: { readonly round: RoundState | undefined }) {
         type="button"
         data-due={!needsRepair}
         aria-disabled={isBusy}
-        onClick={() => isBusy || openWithRepair(round?.repair)}
+        onClick={() => isBusy || void pressOnce(() => openWithRepair(round?.repair))}
       >
         {round === undefined ? 'Open a round' : 'Next round'}
       </button>
@@ -228,7 +229,7 @@ function Controls({ round }: { readonly round: RoundState | undefined }) {
           type="button"
           data-due={needsRepair}
           aria-disabled={isBusy}
-          onClick={() => isBusy || findRepairs().then(setFound)}
+          onClick={() => isBusy || void pressOnce(() => findRepairs().then(setFound))}
         >
           {round.repair === undefined ? 'Repair it' : 'Other repairs'}
         </button>
