@@ -138,6 +138,9 @@ def main(cloud):
         { type: 'resume', run: { dag: 'd', name: '7' }, node: 'w', value: 'null' },
         { type: 'cancel', run: { dag: 'd', name: 'é' } },
       ],
+      [`cloud.resume("r", "w", __import__("json").loads('{"statusCode": 302}'))`]: [
+        { type: 'resume', run: 'r', node: 'w', value: String.raw`{"\u0073tatusCode":302}` },
+      ],
       'cloud.watch(["a"])': [{ type: 'watch', keys: ['a'] }],
       'cloud.send("x", 1), cloud.recv(timeout_ms=0), cloud.sleep(2)': [
         { type: 'send', to: 'x', message: '1' },
