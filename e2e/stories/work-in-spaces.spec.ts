@@ -221,7 +221,7 @@ test('a follower reads the class space, and a student is told what cannot be cop
     await studio.run();
     await page.getByRole('link', { name: 'Open the run' }).click();
     await expect(page.getByTestId('problem')).toContainText(
-      "1,000 keys. Delete some, or ask Eva.This run's writes did not fit",
+      "1,000 keys. Delete some. If you need them all, ask Eva.This run's writes did not fit",
     );
     await page.getByRole('link', { name: 'Open the keys' }).click();
     await expect(page).toHaveURL('/keys');

@@ -1,11 +1,22 @@
-/** Ends the sentence about a full space with the person to ask. */
+/** Adds the person to ask to the message about a full space. */
 import type { Problem } from '@stormglass/contract';
 import type { RunRecord } from '@stormglass/control';
 
-export const withContact = (problem: Problem, name: string): Problem => ({
-  ...problem,
-  detail: problem.detail.replace(/(?<=Delete some(?: keys)?)\.$/u, () => `, or ask ${name}.`),
-});
+/** The limits on what a space stores. The others pass by themselves, or need no owner. */
+const STORAGE_LIMITS: ReadonlySet<string | undefined> = new Set([
+  'functions',
+  'dags',
+  'keys',
+  'bytes',
+  'triggers',
+  'secrets',
+  'api-keys',
+]);
+
+export const withContact = (problem: Problem, name: string): Problem =>
+  STORAGE_LIMITS.has(problem.limit)
+    ? { ...problem, detail: `${problem.detail} If you need them all, ask ${name}.` }
+    : problem;
 
 /** The history keeps no name, since the owner may change it. */
 export function runWithContact(run: RunRecord, nameOf: () => string): RunRecord {

@@ -12,7 +12,9 @@ test('functions and bodies past the limit are refused, and the oldest versions a
   expect((await send('PUT', '/functions/more', ONE)).json()).toMatchObject({
     status: 429,
     limit: 'functions',
-    detail: expect.stringMatching(/^Your space is full: 50 functions\. Delete some, or ask .+\.$/u),
+    detail: expect.stringMatching(
+      /^Your space is full: 50 functions\. Delete some\. If you need them all, ask .+\.$/u,
+    ),
   });
   const padded = (length: number) => ({ source: `${ONE.source} // ${'x'.repeat(length)}` });
   expect((await send('PUT', '/functions/f0', padded(300_000))).json().limit).toBe('body');

@@ -10,6 +10,9 @@ export function useChange(): (change: Promise<ApiResult<unknown>>) => Promise<st
     await reloadQueries(backend);
     if (response.ok) return undefined;
     // The advice to send the request again, and the place in the body, mean nothing in a form.
-    return response.problem.detail.replace(/^hosts\/\d+: e(.*) Correct it .*$/u, 'E$1');
+    const { detail, errors: [only, other] = [] } = response.problem;
+    return only?.field.startsWith('/hosts/') === true && other === undefined
+      ? `${only.message.charAt(0).toUpperCase()}${only.message.slice(1)}.`
+      : detail;
   };
 }
