@@ -609,4 +609,5 @@ export {
   valueOfArguments,
   valueOfKeyPreview,
   valueOfPreview,
+  valueOfText,
 } from './events/run-facts.ts';

@@ -17,9 +17,17 @@ const RUNS_MAX = 500;
 const VALUE_LENGTH_MAX = 60;
 const OUTPUTS = ['result', 'write', 'request', 'start'];
 
-/** @param {unknown} value */
-function valueText(value) {
-  const text = JSON.stringify(value) ?? 'nothing';
+/**
+ * A long value begins shortly before its first difference from the other.
+ *
+ * @param {unknown} value
+ * @param {unknown} other
+ */
+function valueText(value, other) {
+  const [whole = 'nothing', others = ''] = [JSON.stringify(value), JSON.stringify(other)];
+  let equal = 0;
+  while (equal < whole.length && whole[equal] === others[equal]) equal += 1;
+  const text = equal < VALUE_LENGTH_MAX ? whole : `…${whole.slice(equal - VALUE_LENGTH_MAX / 4)}`;
   return text.length > VALUE_LENGTH_MAX ? `${text.slice(0, VALUE_LENGTH_MAX)}…` : text;
 }
 
@@ -28,7 +36,7 @@ function differenceText({ node, kind, a, b, fields: [field] }) {
   const subject = `${[node, kind, (a ?? b)?.name].filter(Boolean).join(' ')}:`;
   if (field === undefined)
     return `${subject} ${a === undefined ? 'only with the draft' : 'only in the run'}`;
-  return [subject, field.path, valueText(field.a), '→', valueText(field.b)]
+  return [subject, field.path, valueText(field.a, field.b), '→', valueText(field.b, field.a)]
     .filter(Boolean)
     .join(' ');
 }

@@ -111,3 +111,16 @@ test('a row that only one run has stands in its place, and a row has at most 20 
   ]);
   expect(rows[2]?.fields).toHaveLength(20);
 });
+
+test('integers beyond the precision of a double are compared by their digits', () => {
+  const [a, b] = ['9007199254740993', '9007199254740992'].map((text) =>
+    runOf({}, [{ node: 'f', kind: 'read', name: 'k', text }]),
+  );
+  expect(statesOf(a, b)).toEqual([1, 'same', 'differs']);
+});
+
+test('a row that an incomplete call lacks is unknown, but not one of a call with a longer name', () => {
+  const a = runOf({}, [fact('add', 'read', 1, 'k'), fact('addTax', 'read', 1, 'k')]);
+  const b = runOf({}, [], { incomplete: ['add'] });
+  expect(statesOf(a, b)).toEqual([2, 'same', 'unknown', 'differs']);
+});

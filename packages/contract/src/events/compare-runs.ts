@@ -12,7 +12,7 @@ import {
   exchangeBetween,
   NO_EXCHANGE,
 } from './incidental.ts';
-import type { RunFact, RunFacts } from './run-facts.ts';
+import { type RunFact, type RunFacts, valueOfText } from './run-facts.ts';
 
 const FIELDS_MAX = 20;
 
@@ -59,14 +59,6 @@ function align(a: readonly RunFact[], b: readonly RunFact[], exchange: Exchange)
   ];
 }
 
-function parsed(text: string | undefined): unknown {
-  try {
-    return text === undefined ? undefined : JSON.parse(text);
-  } catch {
-    return text;
-  }
-}
-
 const beginningOf = ({ text = '', cut }: RunFact): string => cut ?? text;
 
 /** Whether the known parts of two values, of which at least one is cut, show a difference. */
@@ -85,10 +77,10 @@ function beginningsDiffer(a: RunFact, b: RunFact, { neutral }: Exchange): boolea
 function* differencesIn(a: RunFact, b: RunFact, exchange: Exchange): Generator<Difference> {
   if (a.operation !== b.operation) yield { path: '$operation', a: a.operation, b: b.operation };
   const isCut = (a.cut ?? b.cut) !== undefined;
-  if (!isCut) yield* differencesOf(exchange, parsed(a.text), parsed(b.text));
+  if (!isCut) yield* differencesOf(exchange, valueOfText(a.text), valueOfText(b.text));
   else if (a.text !== undefined && b.text !== undefined) {
     // An argument that is whole in one run may be cut in the other.
-    const differences = differencesOf(exchange, parsed(a.text), parsed(b.text));
+    const differences = differencesOf(exchange, valueOfText(a.text), valueOfText(b.text));
     yield* differences.filter(
       (one) => one.path.includes('.') || (one.a !== undefined && one.b !== undefined),
     );
@@ -98,7 +90,7 @@ function* differencesIn(a: RunFact, b: RunFact, exchange: Exchange): Generator<D
     const lacksValue = [a, b].some(({ text, cut }) => (text ?? cut) === undefined);
     const isUnknown = a.cut === '' || b.cut === '';
     if ((lacksValue && !isUnknown) || beginningsDiffer(a, b, exchange))
-      yield { path: '', a: a.cut ?? parsed(a.text), b: b.cut ?? parsed(b.text) };
+      yield { path: '', a: a.cut ?? valueOfText(a.text), b: b.cut ?? valueOfText(b.text) };
   }
   yield* differencesOf(exchange, a.extras ?? {}, b.extras ?? {});
 }
@@ -287,7 +279,12 @@ export function compareRuns(a: RunFacts, b: RunFacts, exchanges = true): RunComp
   const rows = pairs.flatMap((pair): ComparedRow[] => {
     const fact = pair.a ?? pair.b;
     if (fact === undefined) return [];
-    const { state, fields } = judge(pair, exchange);
+    const { incomplete = [] } = (pair.a ? (pair.b ? undefined : b) : a) ?? {};
+    const { state, fields }: Judged = incomplete.some(
+      (path) => path === '' || isAtOrBelow(fact.node, path),
+    )
+      ? { state: 'unknown', fields: [] }
+      : judge(pair, exchange);
     return [
       {
         node: fact.node,

@@ -4,6 +4,7 @@
 import type { ComparedRow, ComparedSide } from './run-comparison.ts';
 import { droppedWritesOf } from './dropped-writes.ts';
 import { PREVIEW_LENGTH_MAX } from './function-events.ts';
+import { SAFE_METHODS } from './run-summary.ts';
 import type { EventRecord } from './runtime-event.ts';
 import { VALUE_PREVIEW_LENGTH_MAX } from './value-preview.ts';
 
@@ -27,6 +28,8 @@ export interface RunFacts {
   readonly facts: readonly RunFact[];
   /** The edges along which calls gave each other their results, as pairs of paths. */
   readonly edges: readonly (readonly [from: string, to: string])[];
+  /** The calls of which facts may be missing, with their callees. The empty path stands for all. */
+  readonly incomplete?: readonly string[] | undefined;
   /** The run's own arguments. */
   readonly inputs?: unknown;
   readonly id?: string | undefined;
@@ -60,6 +63,25 @@ function isJson(text: string): boolean {
   }
 }
 
+/** An integer that a double cannot hold would equal its neighbours, so it keeps its digits. */
+const withExactIntegers = (_name: string, value: unknown, context?: { source?: string }): unknown =>
+  typeof value === 'number' &&
+  !Number.isSafeInteger(value) &&
+  /^-?\d+$/u.test(context?.source ?? '')
+    ? `${context?.source}n`
+    : value;
+
+/** The value of a JSON text, for comparing it. Any other text stands for itself. */
+export function valueOfText(text: string | undefined): unknown {
+  try {
+    return text === undefined
+      ? undefined
+      : JSON.parse(text, /\d{16}/u.test(text) ? withExactIntegers : undefined);
+  } catch {
+    return text;
+  }
+}
+
 /** An argument or a result, as an event has it. */
 export const valueOfPreview = (text: string | undefined): Value =>
   text === undefined || text.length < PREVIEW_LENGTH_MAX || isJson(text) ? { text } : { cut: text };
@@ -88,8 +110,6 @@ export function valueOfArguments(
   const cuts = values.flatMap(({ name, cut }) => (cut === undefined ? [] : `${name}:${cut}`));
   return { text: `{${whole.join(',')}}`, ...(cuts.length > 0 && { cut: cuts.join(',') }) };
 }
-
-const isSafeMethod = (method: string): boolean => ['GET', 'HEAD', 'OPTIONS'].includes(method);
 
 /** A result that is an error. The stack is left out, since every edit above the error changes it. */
 export const failedResult = ({
@@ -153,7 +173,7 @@ function fetchFacts({
     extras,
     ...(bytes > 0 && { cut: '', length: bytes }),
   } as const;
-  return isSafeMethod(operation)
+  return SAFE_METHODS.has(operation)
     ? [response]
     : [{ kind: 'request', operation, name, cut: '' }, response];
 }
@@ -220,10 +240,12 @@ export function factsOfTrace(all: readonly EventRecord[]): RunFacts {
   const starts = new Map<string, Of<'function.started'>>();
   const facts: RunFact[] = [];
   const edges: [string, string][] = [];
+  const incomplete: string[] = [];
   const clocks = new Map<string, readonly number[]>();
   for (const event of events) {
     const node = ('node' in event ? event.node : undefined) ?? '';
     if (event.kind === 'function.triggered') edges.push([event.from, event.to]);
+    if (event.kind === 'events.omitted') incomplete.push(node);
     if (event.kind === 'function.started') starts.set(node, event);
     if (event.kind === 'function.finished' && event.clock !== undefined)
       clocks.set(node, [...(clocks.get(node) ?? []), ...event.clock.map(([ms]) => ms)]);
@@ -232,5 +254,5 @@ export function factsOfTrace(all: readonly EventRecord[]): RunFacts {
       facts.push({ ...fact, extras, node, seq: event.seq });
     }
   }
-  return { facts, edges, clocks };
+  return { facts, edges, clocks, incomplete };
 }

@@ -32,7 +32,7 @@ export interface TraceSummary extends Omit<RunSummary, 'answers'> {
 }
 
 const ANSWERS_MAX = 3;
-const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
+export const SAFE_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 /** The kinds that {@link summaryOf} reads. */
 export const SUMMARY_KINDS: ReadonlySet<string> = new Set([

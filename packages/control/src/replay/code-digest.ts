@@ -1,7 +1,12 @@
 /**
  * Tells whether two versions run the same code. A save that only moves a card, for example, changes nothing.
  */
-import { codeTextsOf, type Dag, type FunctionDefinition, tagOfText } from '@stormglass/core';
+import { canonicalJson, type Dag, type FunctionDefinition, tagOfText } from '@stormglass/core';
+
+const codeOf = ({ source, files, blobs, env, packages }: FunctionDefinition): unknown => [
+  source,
+  ...[files, blobs, env, packages].map((part) => part ?? {}),
+];
 
 const digests = new WeakMap<Dag | FunctionDefinition, string>();
 
@@ -9,8 +14,8 @@ export function codeDigestOf(definition: Dag | FunctionDefinition): string {
   const digest =
     digests.get(definition) ??
     tagOfText(
-      JSON.stringify(
-        'nodes' in definition ? [definition.nodes, definition.edges] : codeTextsOf(definition),
+      canonicalJson(
+        'nodes' in definition ? [definition.nodes, definition.edges] : codeOf(definition),
       ),
     );
   digests.set(definition, digest);

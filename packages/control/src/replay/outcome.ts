@@ -1,26 +1,14 @@
 /**
  * The outcome of a pass: all that somebody outside the run could notice. Reads and logs are no part of it.
  */
-import { compareTexts, type MergeOperand } from '@stormglass/core';
+import { valueOfText } from '@stormglass/contract';
+import { canonicalJson, type MergeOperand } from '@stormglass/core';
 import type { InvocationAnswer } from '@stormglass/runtime';
-import { jsonOrNothing } from '../effects/traced-run.ts';
 import type { Write } from './effects.ts';
 import type { Pass } from './pass.ts';
 
-/** JSON text in which the order of an object's members makes no difference. */
-const canonical = (value: unknown): string =>
-  JSON.stringify(value ?? null, (_name, member: unknown) =>
-    typeof member === 'object' && member !== null && !Array.isArray(member)
-      ? Object.fromEntries(Object.entries(member).toSorted(([a], [b]) => compareTexts(a, b)))
-      : member,
-  );
-
-/** An integer that a double cannot hold would equal its neighbours, so such a text is compared as it is. */
-const valueOf = (text: string | undefined): unknown =>
-  text !== undefined && /\d{16}/u.test(text) ? text : jsonOrNothing(text);
-
 const unordered = (values: readonly unknown[]): readonly string[] =>
-  values.map(canonical).toSorted();
+  values.map(canonicalJson).toSorted();
 
 /** Two merges of 1 leave a counter as one merge of 2 does. */
 function joined(merges: readonly Write[]): unknown {
@@ -35,7 +23,7 @@ function joined(merges: readonly Write[]): unknown {
     max: of('max').reduce((largest, { max }) => Math.max(largest, max), -Infinity),
     elements: [...new Set(of('set').flatMap(({ elements }) => elements))].toSorted(),
     fields: Object.fromEntries(
-      of('map').flatMap(({ fields }) => fields.map(([name, text]) => [name, valueOf(text)])),
+      of('map').flatMap(({ fields }) => fields.map(([name, text]) => [name, valueOfText(text)])),
     ),
   };
 }
@@ -48,15 +36,15 @@ function finalOf(writes: readonly Write[]): unknown {
   } = Object.groupBy(writes, ({ operation }) => operation);
   const replacements = [...put, ...deletes].map(({ operation, value, lifetime }) => [
     operation,
-    valueOf(value),
+    valueOfText(value),
     lifetime,
   ]);
   return { replacements: [...new Set(unordered(replacements))], merges: joined(merges) };
 }
 
-export function resultOf({ results, failure }: InvocationAnswer): unknown {
+function resultOf({ results, failure }: InvocationAnswer): unknown {
   const { type, error, detail } = failure ?? {};
-  const values = [...results].map(([sink, value]) => [sink, valueOf(value)] as const);
+  const values = [...results].map(([sink, value]) => [sink, valueOfText(value)] as const);
   return {
     error: failure && {
       type,
@@ -67,10 +55,9 @@ export function resultOf({ results, failure }: InvocationAnswer): unknown {
   };
 }
 
-/** @param isRolledBack the run's endpoint drops the writes of this response */
-export function outcomeOf(pass: Pass, answer: InvocationAnswer, isRolledBack: boolean): unknown {
+export function outcomeOf(pass: Pass, answer: InvocationAnswer): unknown {
   const { writes, deferred } = pass.effects.left(
-    answer.failure === undefined && !isRolledBack ? (answer.receipts ?? []) : undefined,
+    answer.failure === undefined ? (answer.receipts ?? []) : undefined,
   );
   return {
     result: resultOf(answer),
@@ -80,10 +67,12 @@ export function outcomeOf(pass: Pass, answer: InvocationAnswer, isRolledBack: bo
       deferred.map(({ request }) => ({
         ...request,
         arguments: Object.entries(request.arguments)
-          .map(([name, text]) => canonical([name, valueOf(text)]))
+          .map(([name, text]) => canonicalJson([name, valueOfText(text)]))
           .toSorted(),
       })),
     ),
     sent: pass.sent.toSorted(),
+    waits: pass.facts.flatMap(({ kind, node }) => (kind === 'answer' ? node : [])).toSorted(),
+    handler: answer.failure && pass.code.onFailure,
   };
 }

@@ -6,18 +6,17 @@
  */
 import {
   failedResult,
-  PREVIEW_LENGTH_MAX,
   type RunFact,
   valueOfArguments,
   valueOfKeyPreview,
   valueOfPreview,
 } from '@stormglass/contract';
-import { hasMask, callAddress, type InvocationId, segmentIdOf } from '@stormglass/core';
+import { hasMask, callAddress, type Dag, type InvocationId, segmentIdOf } from '@stormglass/core';
 import { isSafeRequest, type ReplayAnswer, type ReplayStep } from '@stormglass/runtime';
 import { CallView, Effects } from './effects.ts';
 import { Mail } from './mail.ts';
-import { agreement, CannotReplay, maskedFieldsIn } from './past.ts';
-import { FAULTS, type RecordedTry, type Recording } from './recording.ts';
+import { agrees, CannotReplay, maskedHeadersIn } from './past.ts';
+import { FAULTS, type RecordedTry, type Recording, wholeResultOf } from './recording.ts';
 import type { Reader, ReplayedReads } from './replayed-reads.ts';
 import {
   type Fetched,
@@ -29,10 +28,13 @@ import {
 type Step<Type extends ReplayStep['type']> = Extract<ReplayStep, { type: Type }>;
 type Fact = Omit<RunFact, 'node'>;
 
-/** The functions of a pass, by name. */
+/** The code that a pass runs. */
 interface PassCode {
   readonly identityOf: (name: string) => Pick<RunFact, 'version' | 'digest'>;
+  /** Whether the word is in the code of this function, or in a DAG's fixed values and conditions. */
   readonly mentions: (name: string, word: string) => boolean;
+  /** What a failure of the run starts. */
+  readonly onFailure: Dag['onFailure'];
 }
 
 /** A failure waits this long for the calls that had ended before it in the run. */
@@ -67,12 +69,16 @@ export class Pass implements Reader {
   /** The unsafe requests and the messages. */
   readonly sent: string[] = [];
   readonly chunks: string[] = [];
-  /** Whether the trace shows only a part of what the control has done. */
-  isCheckedInPart = false;
+  readonly code: PassCode;
+  /** Set once the draft has got a recorded response that it might not have got. */
+  doubt: CannotReplay | undefined;
   readonly #shared: Replaying;
-  readonly #code: PassCode;
-  /** The function of each call, by path. */
-  readonly #functions = new Map<string, string>();
+  /** The functions that have begun. */
+  readonly #functions = new Set<string>();
+  /** The headers that some call has got with a mask as their value. */
+  readonly #maskedHeaders = new Set<string>();
+  /** The recorded requests, by the receipts of the steps that have repeated them. */
+  readonly #requests = new Map<string, Fetched>();
   readonly #mail: Mail;
   readonly #calls = new Map<string, CallView>();
   readonly #addresses = new Map<CallView, string>();
@@ -84,7 +90,7 @@ export class Pass implements Reader {
   constructor(shared: Replaying, isControl: boolean, code: PassCode) {
     this.#shared = shared;
     this.isControl = isControl;
-    this.#code = code;
+    this.code = code;
     this.#mail = new Mail(shared.sleep);
   }
 
@@ -169,7 +175,13 @@ export class Pass implements Reader {
       case 'write':
         return this.#write(call, id, step);
       case 'fetch':
-        return this.#fetch(call, step);
+        return this.#fetch(call, id, step);
+      case 'overdue':
+        if (this.isControl) return DONE;
+        throw new CannotReplay(
+          'new-request',
+          `${call.path} waits longer for ${step.method} ${step.url} than the run did, which got no response.`,
+        );
       case 'defer':
         return this.#defer(call, id, step);
       case 'flush':
@@ -183,7 +195,6 @@ export class Pass implements Reader {
       case 'recv':
         return this.#receive(call, step);
       case 'chunk':
-        this.isCheckedInPart = true;
         this.chunks.push(step.text);
         return DONE;
       case 'link':
@@ -193,15 +204,25 @@ export class Pass implements Reader {
     }
   }
 
-  /** A function may pass a masked field on, as a part of a larger value, but its code must not name it. */
-  #refuseMasked({ path }: CallView, json: string, name: string): void {
-    const fn = this.#functions.get(path) ?? '';
-    const field = maskedFieldsIn(json, name).find((one) => this.#code.mentions(fn, one));
-    if (field !== undefined)
-      throw new CannotReplay(
-        'not-kept',
-        `${path} uses ${field}, whose value the history has masked.`,
-      );
+  /** Code may get a masked header and pass it on, as long as no code of the pass names it. */
+  #refuseMasked({ path }: CallView, values: Readonly<Record<string, string>>): void {
+    for (const [name, json] of Object.entries(values)) {
+      const headers = maskedHeadersIn(json, name);
+      if (headers === undefined)
+        throw new CannotReplay(
+          'not-kept',
+          `${path} gets ${name}, of which the history has masked a part.`,
+        );
+      for (const header of headers) this.#maskedHeaders.add(header);
+    }
+    for (const header of this.#maskedHeaders) {
+      const user = this.#functions.values().find((fn) => this.code.mentions(fn, header));
+      if (user !== undefined)
+        throw new CannotReplay(
+          'not-kept',
+          `${user} may use the header ${header}, whose value the history has masked.`,
+        );
+    }
   }
 
   #tryOf(call: CallView): RecordedTry | undefined {
@@ -228,17 +249,15 @@ export class Pass implements Reader {
   ): void {
     if (!this.isControl) return;
     const { cut, length = text?.length } = recorded ?? {};
-    const found =
-      recorded === undefined ? 'none' : agreement(cut ?? recorded.text, text, cut !== undefined);
-    if (found === 'none' || (length !== text?.length && !hasMask(cut ?? '')))
+    const isAlike = recorded !== undefined && agrees(cut ?? recorded.text, text, cut !== undefined);
+    if (!isAlike || (length !== text?.length && !hasMask(cut ?? '')))
       throw this.departure(call, `${what} ${shortened(text)}`);
-    this.isCheckedInPart ||= found === 'in-part';
   }
 
   #begin(call: CallView, step: Step<'begin'>): ReplayAnswer {
     const { recording } = this.#shared;
     call.count('begin');
-    this.#functions.set(call.path, step.function);
+    this.#functions.add(step.function);
     const recorded = this.#tryOf(call);
     const { started, finished } = recorded ?? {};
     if (this.isControl && started?.function !== step.function)
@@ -246,23 +265,21 @@ export class Pass implements Reader {
     for (const name of new Set([
       ...Object.keys(step.arguments),
       ...Object.keys(started?.arguments ?? {}),
-    ])) {
-      const given = step.arguments[name];
-      this.#check(call, `gets as ${name}`, valueOfPreview(started?.arguments?.[name]), given);
-      if (given?.startsWith('"') === true && hasMask(given))
-        throw new CannotReplay(
-          'not-kept',
-          `${call.path} gets ${name}, whose value the history has masked.`,
-        );
-      if (given !== undefined) this.#refuseMasked(call, given, name);
-    }
+    ]))
+      this.#check(
+        call,
+        `gets as ${name}`,
+        valueOfPreview(started?.arguments?.[name]),
+        step.arguments[name],
+      );
+    this.#refuseMasked(call, step.arguments);
     const seq = started?.seq;
     this.note(call, {
       kind: 'code',
       operation: 'function',
       name: step.function,
       seq,
-      ...this.#code.identityOf(step.function),
+      ...this.code.identityOf(step.function),
     });
     this.note(call, {
       kind: 'input',
@@ -337,8 +354,6 @@ export class Pass implements Reader {
     if (this.isControl && isOther) throw this.departure(call, `makes a ${operation} of ${name}`);
     if (operation === 'put')
       this.#check(call, `puts into ${name}`, event && valueOfKeyPreview(event), value);
-    // The preview of a merge is the writer's whole state.
-    this.isCheckedInPart ||= operation === 'merge' && operand.add === undefined;
     const { lifetime } = this.effects.addWrite(call, id, step, event?.seq);
     const extras = typeof lifetime === 'string' ? { $expiresAt: lifetime } : { $ttlMs: lifetime };
     const known = this.isControl ? { seq: event?.seq, version: event?.version } : {};
@@ -353,19 +368,17 @@ export class Pass implements Reader {
     return DONE;
   }
 
-  async #fetch(call: CallView, { request }: Step<'fetch'>): Promise<ReplayAnswer> {
+  async #fetch(call: CallView, id: string, { request }: Step<'fetch'>): Promise<ReplayAnswer> {
     const { requests } = this.#shared;
     const isSafe = isSafeRequest(request);
-    const identified = this.isControl
-      ? await requests.identify(call.path, request, this.#used)
-      : undefined;
+    const earlier = [...call.sees].flatMap((receipt) => this.#requests.get(receipt) ?? []);
+    call.sees.add(id);
     const event = this.isControl
-      ? identified?.event
-      : requests.find(call.path, request, this.#used);
+      ? await requests.identify(call.path, request, this.#used, earlier)
+      : requests.find(call.path, request, this.#used, earlier);
     const fact = requests.factsOf(request, event?.seq);
     const what = `${fact.operation} ${fact.name}`;
     if (this.isControl && event === undefined) throw this.departure(call, `sends another ${what}`);
-    this.isCheckedInPart ||= identified?.isWhole === false;
     if (!isSafe) this.note(call, { kind: 'request', ...fact });
     if (event === undefined)
       throw isSafe
@@ -374,11 +387,17 @@ export class Pass implements Reader {
             `${call.path} sends ${what}, to which the run got no response.`,
           )
         : new NewUnsafeRequest(call.path);
+    if (!this.isControl && !requests.holds(event, request, earlier))
+      this.doubt ??= new CannotReplay(
+        'new-request',
+        `${call.path} sends ${what} in another order or with another redirect than the run did, so its response is unknown.`,
+      );
     this.#used.add(event);
+    this.#requests.set(id, event);
     if (!isSafe) this.sent.push(identityOf(request));
     const answer = await requests.answerOf(event, request);
     if (answer.status === 'fetched')
-      this.#refuseMasked(call, JSON.stringify(answer.outcome), 'headers');
+      this.#refuseMasked(call, { 'a response': JSON.stringify(answer.outcome) });
     const body =
       answer.status === 'fetched' && answer.outcome.type === 'response'
         ? answer.outcome.body
@@ -398,9 +417,7 @@ export class Pass implements Reader {
       call.count('function.deferred')
     ];
     const isOther =
-      event?.operation !== operation ||
-      agreement(event.target, name) === 'none' ||
-      event.startAt !== startAt;
+      event?.operation !== operation || !agrees(event.target, name) || event.startAt !== startAt;
     if (this.isControl && isOther) throw this.departure(call, `asks to ${operation} ${name}`);
     for (const [parameter, text] of Object.entries(request.arguments))
       this.#check(
@@ -426,7 +443,6 @@ export class Pass implements Reader {
     const event = this.#shared.recording.at('message.sent', call.path)[call.count('message.sent')];
     if (this.isControl && (event?.to !== to || event.bytes !== message.length))
       throw this.departure(call, `sends another message to ${to}`);
-    this.isCheckedInPart = true;
     this.sent.push(JSON.stringify([to, message]));
     this.note(call, { kind: 'start', operation: 'send', name: to, text: message, seq: event?.seq });
     this.#mail.deliver(to, { status: 'message', from: this.#addresses.get(call) ?? '', message });
@@ -455,12 +471,8 @@ export class Pass implements Reader {
     const { finished, isTimedOut = false } =
       this.#shared.recording.waits.get(call.path)?.[count] ?? {};
     if (finished === undefined) throw this.departure(call, 'waits');
-    const { result: value, segment = 1, seq } = finished;
-    if (value !== undefined && (valueOfPreview(value).cut !== undefined || hasMask(value)))
-      throw new CannotReplay(
-        'not-kept',
-        `The answer to ${call.path} is masked, or longer than the ${PREVIEW_LENGTH_MAX} characters that a trace keeps.`,
-      );
+    const { segment = 1, seq } = finished;
+    const value = wholeResultOf(finished);
     this.effects.commit(call, id, segment);
     this.note(call, {
       kind: 'answer',

@@ -1,11 +1,16 @@
 /**
  * A replay's questions to the history, and how it gives up.
  */
-import type { ReplayReason } from '@stormglass/contract';
-import { type EncodedValue, hasMask, type InvocationId, type Key } from '@stormglass/core';
+import { type ReplayReason, valueOfText } from '@stormglass/contract';
+import {
+  type EncodedValue,
+  hasMask,
+  type InvocationId,
+  type Key,
+  textBeforeMask,
+} from '@stormglass/core';
 import type { TracedRun } from '../effects/traced-run.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
-import { isRecord } from '../service/json-values.ts';
 
 /** A state of a key. */
 export interface PastState {
@@ -41,38 +46,37 @@ export class CannotReplay extends Error {
   }
 }
 
-const MASK = /\[(?:masked|not kept|(?:secret|sealed) [\w-]+)\]/u;
-
 /**
- * The names of the fields that hold a mask. An item has the name of its list, unless it is in a named pair.
+ * The names of the headers whose values are masked, in a text that has `headers` at any depth.
+ * @param name that of the value itself
+ * @returns `undefined` if a mask is anywhere else
  */
-export function maskedFieldsIn(json: string, name: string): readonly string[] {
-  const within = (value: unknown, field: string): readonly string[] => {
-    if (typeof value === 'string') return hasMask(value) ? [field] : [];
-    if (isRecord(value)) return Object.entries(value).flatMap(([key, one]) => within(one, key));
-    if (!Array.isArray(value)) return [];
-    const [first]: unknown[] = value;
-    const isPair = value.length === 2 && typeof first === 'string' && !hasMask(first);
-    return value.flatMap((one) => within(one, isPair ? first : field));
+export function maskedHeadersIn(json: string, name: string): readonly string[] | undefined {
+  const isMasked = (value: unknown): boolean => hasMask(JSON.stringify(value));
+  const within = (value: unknown, field: string): readonly (string | undefined)[] => {
+    if (typeof value !== 'object' || value === null) return isMasked(value) ? [undefined] : [];
+    if (!/headers$/iu.test(field))
+      return Object.entries(value).flatMap(([key, one]) => within(one, key));
+    return Object.entries(value).flatMap(([key, one]) => {
+      const [header]: unknown[] = Array.isArray(value) ? [one].flat() : [key];
+      if (!isMasked(one)) return [];
+      return [typeof header === 'string' && !hasMask(header) ? header : undefined];
+    });
   };
-  return hasMask(json) ? within(JSON.parse(json), name) : [];
+  const names = hasMask(json) ? within(valueOfText(json), name) : [];
+  return names.every((one) => one !== undefined) ? names : undefined;
 }
 
-/**
- * Compares a whole text with the history's form of it.
- * @returns `in-part` if they agree as far as the history shows the text
- */
-export function agreement(
+/** Whether a whole text agrees with the history's form of it, as far as that shows the text. */
+export function agrees(
   recorded: string | undefined,
   text: string | undefined,
   isCut = false,
-): 'whole' | 'in-part' | 'none' {
-  if (recorded === text && !isCut) return 'whole';
-  if (recorded === undefined || text === undefined) return 'none';
-  const [before = '', ...after] = recorded.split(MASK);
-  if (after.length === 0 && !isCut) return 'none';
+): boolean {
+  if (recorded === text) return true;
+  if (recorded === undefined || text === undefined) return false;
+  const before = textBeforeMask(recorded);
+  if (before === recorded) return isCut && text.startsWith(recorded);
   // A mask may stand for a whole value, quotes included.
-  return text.startsWith(after.length === 0 ? before : before.replace(/"$/u, ''))
-    ? 'in-part'
-    : 'none';
+  return text.startsWith(before.replace(/"$/u, ''));
 }

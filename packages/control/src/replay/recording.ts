@@ -1,8 +1,13 @@
 /**
  * The last attempts of a run's trace, arranged for a replay to look things up by call.
  */
-import { type EventRecord, lastAttemptsIn } from '@stormglass/contract';
-import { type Key, msOfIsoTime } from '@stormglass/core';
+import {
+  type EventRecord,
+  lastAttemptsIn,
+  PREVIEW_LENGTH_MAX,
+  valueOfPreview,
+} from '@stormglass/contract';
+import { hasMask, type Key, msOfIsoTime } from '@stormglass/core';
 import { type Given, replayedSettings, type ReplayedSettings } from '@stormglass/runtime';
 import { jsonOrNothing, type TracedRun } from '../effects/traced-run.ts';
 import { hasRunEnded, lacksShownArguments, type RunRecord } from '../protocol/run-record.ts';
@@ -84,6 +89,16 @@ function checkEvents(events: readonly EventRecord[], missing: string | undefined
   }
 }
 
+/** The answer to a wait, or an outcome that was given to the run. Throws unless the trace has all of it. */
+export function wholeResultOf({ node, result }: Of<'function.finished'>): string | undefined {
+  if (result === undefined || (valueOfPreview(result).cut === undefined && !hasMask(result)))
+    return result;
+  throw new CannotReplay(
+    'not-kept',
+    `The value of ${node} is masked, or longer than the ${PREVIEW_LENGTH_MAX} characters that a trace keeps.`,
+  );
+}
+
 const placeOf = (path: string | undefined, key: Key): string => `${path} ${key}`;
 
 export class Recording {
@@ -163,7 +178,7 @@ export class Recording {
         else if (call.started.given && event.status === 'succeeded')
           this.given.set(path, {
             status: 'returned',
-            value: event.result,
+            value: wholeResultOf(event),
             isTimedOut: event.timedOut,
           });
       }
@@ -207,6 +222,10 @@ export class Recording {
 
   readsOf(key: Key): readonly Of<'cache.read'>[] {
     return this.#readsByKey.get(key) ?? [];
+  }
+
+  writesOf(key: Key): readonly Of<'cache.write'>[] {
+    return [...this.#writes.values()].flat().filter((write) => write.key === key);
   }
 
   writesAt(path: string, key: Key): readonly Of<'cache.write'>[] {

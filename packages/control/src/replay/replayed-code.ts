@@ -3,7 +3,13 @@
  * arguments bound to it.
  */
 import type { RunFact } from '@stormglass/contract';
-import { type Dag, type FunctionDefinition, type Result, succeed } from '@stormglass/core';
+import {
+  codeTextsOf,
+  type Dag,
+  type FunctionDefinition,
+  type Result,
+  succeed,
+} from '@stormglass/core';
 import type { Argument, BroughtDefinitions, Random } from '@stormglass/runtime';
 import type { Catalog } from '../catalog/catalog.ts';
 import { jsonOrNothing } from '../effects/traced-run.ts';
@@ -134,10 +140,26 @@ export class ReplayedCode {
     return { version: Math.max(0, version ?? 0), digest: found && codeDigestOf(found) };
   }
 
-  /** Whether the word is anywhere in a function's code, in any case. */
-  mentions({ definitions }: Code, name: string, word: string): boolean {
-    const text = this.#catalog.lookup(definitions).function(name)?.source ?? '';
-    return text.toLowerCase().includes(word.toLowerCase());
+  /** Whether the word is anywhere in a function's code or in the nodes and edges of a DAG, in any case. */
+  mentions(code: Code, kind: Program['kind'], name: string, word: string): boolean {
+    const find = this.#catalog.lookup(code.definitions);
+    const fn = find.function(name);
+    const dags = new Set(
+      kind === 'dag' ? [find.dag(code.name), ...code.definitions.dags] : code.definitions.dags,
+    );
+    for (const dag of dags)
+      for (const node of dag?.nodes ?? []) if (node.dag !== undefined) dags.add(find.dag(node.dag));
+    return [
+      ...(fn === undefined ? [] : [...codeTextsOf(fn), fn.artifact?.code ?? '']),
+      ...Array.from(dags, (dag) => JSON.stringify([dag?.nodes, dag?.edges])),
+    ].some((text) => text.toLowerCase().includes(word.toLowerCase()));
+  }
+
+  targetOf(
+    { name, definitions }: Code,
+    kind: Program['kind'],
+  ): Dag | FunctionDefinition | undefined {
+    return this.#catalog.lookup(definitions)[kind](name);
   }
 
   /** The parameters that a caller may give a value, as `node.parameter`. */

@@ -14,7 +14,7 @@ import {
 } from '@stormglass/core';
 import type { ReplayAnswer, ReplayStep } from '@stormglass/runtime';
 import { basisOf, type CallView, type Effects, type Lifetime, type Write } from './effects.ts';
-import { agreement, CannotReplay, type Past, type PastState } from './past.ts';
+import { agrees, CannotReplay, type Past, type PastState } from './past.ts';
 import type { Of, Recording, Scan } from './recording.ts';
 
 type Read = Of<'cache.read'>;
@@ -142,6 +142,8 @@ export class ReplayedReads {
       return this.#stateOf(only, own, wants);
     if (last !== undefined) throw unknown('after a merge that the run did not make before a read');
     if (only !== undefined) throw unknown('of which the run saw several versions');
+    if (this.#recording.writesOf(key).some((write) => (write.segment ?? 1) < segment))
+      throw unknown('which the run had written before its wait');
     const [fromMs, toMs] = this.#recording.periodOf(segment);
     const state = await this.#past.stateDuring(key, fromMs, toMs, this.#recording.run.id);
     const expiresAtMs = msOfIsoTime(state?.expiresAt ?? '') ?? Infinity;
@@ -166,7 +168,7 @@ export class ReplayedReads {
     if (siblings === 0 || hasExpired) return { values: [], lifetime: undefined, read };
     const last = own.at(-1);
     const { text: whole, cut } = valueOfKeyPreview(read);
-    const isLast = agreement(cut ?? whole, last?.value, cut !== undefined) !== 'none';
+    const isLast = agrees(cut ?? whole, last?.value, cut !== undefined);
     if (rule === 'session/own-write' && last?.operation === 'put' && siblings === 1 && isLast)
       return { ...stateOfWrite(last), expiresAt, read };
     const found = { expiresAt, lifetime: expiresAt, read };

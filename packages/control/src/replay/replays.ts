@@ -28,9 +28,9 @@ import { requestRecordOf } from '../responses/request-record.ts';
 import { type BoundRequest, nameOf } from '../runs/bound-request.ts';
 import { outputOf } from '../runs/invocation-record.ts';
 import { type Scope, sleep } from '../service/repeat.ts';
-import { outcomeOf, resultOf } from './outcome.ts';
+import { outcomeOf } from './outcome.ts';
 import { NewUnsafeRequest, Pass, type Replaying } from './pass.ts';
-import { agreement, CannotReplay, type Past } from './past.ts';
+import { agrees, CannotReplay, type Past } from './past.ts';
 import { checkRecord, FAULTS, Recording } from './recording.ts';
 import { type Code, ReplayedCode } from './replayed-code.ts';
 import { ReplayedReads } from './replayed-reads.ts';
@@ -97,7 +97,11 @@ export class Replays {
     try {
       return await this.#replay(run);
     } catch (error) {
-      if (!(error instanceof CannotReplay)) throw error;
+      if (!(error instanceof CannotReplay)) {
+        this.#services.cluster.ports.onBug(error);
+        const detail = 'The replay met an error of the server, whose log has the cause.';
+        return { invocation: run.id, verdict: 'cannot', reason: 'unfinished', detail };
+      }
       const detail = this.#services.masking.inText(run.id, error.message);
       return { invocation: run.id, verdict: 'cannot', reason: error.reason, detail };
     }
@@ -110,32 +114,22 @@ export class Replays {
     const [own, drafted] = [await this.#code.ownOf(run), this.#code.draftedOf(run)];
     const control = await this.#control(setting, own);
     const draft = await this.#draft(setting, own, drafted);
-    const outcome = (played: Played): unknown => {
-      const { pass, answer } = played;
-      const isAsInRun =
-        answer && control.answer && areEqualValues(resultOf(answer), resultOf(control.answer));
-      return (
-        answer &&
-        outcomeOf(pass, answer, isAsInRun === true && setting.recording.end?.dropped === true)
-      );
-    };
+    const outcome = ({ pass, answer }: Played): unknown => answer && outcomeOf(pass, answer);
+    // A draft that leaves out an unsafe request differs, whatever its responses would have been.
+    const { doubt, sent } = draft.pass;
+    if (doubt && (draft.answer === undefined || sent.length >= control.pass.sent.length))
+      throw doubt;
     if (areEqualValues(outcome(control), outcome(draft)))
       return { invocation: run.id, verdict: 'same' };
     // The difference may lie in a part that the trace lacks, and that varies by itself.
-    if (
-      control.pass.isCheckedInPart &&
-      !areEqualValues(outcome(control), outcome(await this.#control(setting, own)))
-    )
+    if (!areEqualValues(outcome(control), outcome(await this.#control(setting, own))))
       throw control.pass.departure({ path: run.program.name }, 'ends differently each time');
     const { edges } = factsOfTrace(setting.recording.events);
     const [a, b] = [
       this.#factsOf(run, control, own, edges),
       this.#factsOf(run, draft, drafted, edges),
     ];
-    const comparison =
-      draft.answer === undefined
-        ? untilRequest(compareRuns(a, b, false))
-        : compareRuns(a, b, false);
+    const comparison = compareRuns(a, b, false);
     return {
       invocation: run.id,
       verdict: 'differs',
@@ -206,19 +200,19 @@ export class Replays {
       failure === undefined && end?.error === undefined
         ? [run.output.join(''), answer && outputOf(answer).output.join('')]
         : [end?.error?.type, failure?.type];
-    const found = agreement(recorded, own);
-    if (found === 'none')
+    if (!agrees(recorded, own))
       throw pass.departure(
         { path: run.program.name },
         `ends with ${failure?.detail ?? own?.slice(0, 80)}`,
       );
-    pass.isCheckedInPart ||= found === 'in-part';
     return played;
   }
 
   async #draft(setting: Setting, own: Code, code: Code): Promise<Played> {
     const { run, settings } = setting.recording;
-    const bound = this.#code.bind(code, run, settings.timeoutMs);
+    const ran = this.#code.targetOf(own, run.program.kind);
+    const isTimeoutOfDag = run.program.kind === 'dag' && settings.timeoutMs === ran?.timeoutMs;
+    const bound = this.#code.bind(code, run, isTimeoutOfDag ? undefined : settings.timeoutMs);
     // An endpoint passes on only those parts of a request for which there are parameters.
     if (settings.isOfEndpoint === true) {
       const known = new Set(this.#code.portsOf(own, run.program.kind));
@@ -239,9 +233,11 @@ export class Replays {
   }
 
   #passOf(setting: Setting, code: Code, isControl: boolean): Pass {
+    const { kind } = setting.recording.run.program;
     return new Pass(setting, isControl, {
       identityOf: (name) => this.#code.identityOf(code, 'function', name),
-      mentions: (name, word) => this.#code.mentions(code, name, word),
+      mentions: (name, word) => this.#code.mentions(code, kind, name, word),
+      onFailure: this.#code.targetOf(code, kind)?.onFailure,
     });
   }
 
@@ -360,12 +356,19 @@ export class Replays {
       });
     if (failure !== undefined && failure.error === undefined)
       more.push({ node: '', ...failedResult({ name: failure.type, message: failure.detail }) });
+    const { onFailure } = pass.code;
+    if (failure !== undefined && onFailure !== undefined)
+      more.push({
+        ...{ node: '', kind: 'start', operation: 'start' },
+        ...{ name: onFailure.function ?? onFailure.dag, extras: { $when: onFailure.when } },
+      });
     const facts = [...dags, ...pass.facts, ...more].map((fact) => ({
       ...fact,
       name: fact.name && masking.inText(run.id, fact.name),
       text: fact.text && masking.inJson(run.id, fact.text),
     }));
-    return { facts, edges, clocks: new Map() };
+    // A pass that has stopped at a new request does not show what the draft would have done after it.
+    return { facts, edges, clocks: new Map(), incomplete: answer === undefined ? [''] : [] };
   }
 }
 
@@ -376,18 +379,6 @@ const refusedAnswer = (run: RunRecord, failure: Failure): InvocationAnswer => ({
   ...{ invocation: run.id, consistency: levelOf(run) ?? 'lww', attempts: 0, durationUs: 0 },
   ...{ results: new Map(), sessionToken: '', failure },
 });
-
-/** A replay that has stopped at a new request does not show what the draft would have done after it. */
-function untilRequest({ rows, first }: RunComparison): RunComparison {
-  const last = rows.findLastIndex(({ kind, b }) => kind === 'request' && b !== undefined);
-  const isUnknown = (at: number): boolean => at > last && rows[at]?.b === undefined;
-  return {
-    rows: rows.map((row, at) =>
-      isUnknown(at) ? { ...row, state: 'unknown', cause: undefined } : row,
-    ),
-    first: first === null || isUnknown(first) ? last : first,
-  };
-}
 
 /** Whether the outputs differ only in UUIDs that the two passes have drawn themselves. */
 function isShifted(a: RunFacts, b: RunFacts, { rows }: RunComparison): boolean {

@@ -45,6 +45,8 @@ export const withoutSealedMarks = (json: string): string =>
 /** Whether a recorded text has a mark in place of a value. Code must never get such a text. */
 export const hasMask = (text: string): boolean => MARK.test(text);
 
+export const textBeforeMask = (text: string): string => text.split(MARK, 1)[0] ?? '';
+
 type MarkOf = (spelled: string) => string;
 
 function replaced(text: string, spans: readonly Span[], markOf: MarkOf): string {

@@ -64,3 +64,18 @@ test('long values are compared whole, and an untraced run is refused', async () 
   ).toBe(409);
   expect((await send('GET', `/api/v1/invocations/${a}/comparison?with=none`)).statusCode).toBe(404);
 });
+
+test('merges compare their operands, and a change of env is one of code', async () => {
+  const { ok, run } = await startServerWithPast();
+  const source = "export default (tag, cloud) => cloud.merge('tags', cloud.lattice.set([tag]))";
+  await ok('PUT', '/functions/add', { source });
+  const a = await run('functions/add', { tag: 1 });
+  await run('functions/add', { tag: 2 });
+  await ok('PUT', '/functions/add', { source, env: { MODE: 'new' } });
+  const b = await run('functions/add', { tag: 1 });
+  const { rows } = await ok('GET', `/invocations/${a}/comparison?with=${b}`);
+  expect(Object.fromEntries(rows.map(({ kind, state }) => [kind, state]))).toMatchObject({
+    code: 'differs',
+    write: 'same',
+  });
+});

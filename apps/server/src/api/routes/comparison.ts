@@ -136,34 +136,11 @@ async function factsOf(
   return {
     ...found,
     facts: facts.map((fact) => ({ ...fact, writer: writerOf.get(fact) })),
+    ...(traced.missing !== undefined && { incomplete: [''] }),
     id: run.id,
     inputs: jsonOrNothing(run.arguments),
     clocks: new Map([...found.clocks, ['', [run.nominalStartMs ?? run.startedAtMs]]]),
   };
-}
-
-/** A row that one run lacks proves nothing where that run's trace is truncated. */
-function withUnknown(
-  { rows, first }: z.infer<typeof runComparison>,
-  [a, b]: readonly TracedRun[],
-): z.infer<typeof runComparison> {
-  const lacks = (traced: TracedRun | undefined, node: string): boolean =>
-    traced?.missing !== undefined ||
-    traced?.events.some(
-      (event) => event.kind === 'events.omitted' && node.startsWith(event.node ?? ''),
-    ) === true;
-  const hidden = rows.map(
-    (row) =>
-      (row.a === undefined && lacks(a, row.node)) || (row.b === undefined && lacks(b, row.node)),
-  );
-  const judged = rows.map((row, at) => {
-    if (hidden[at]) return { ...row, state: 'unknown' as const, cause: undefined };
-    return row.cause !== undefined && hidden[row.cause]
-      ? { ...row, state: 'differs' as const, cause: undefined }
-      : row;
-  });
-  const next = judged.findIndex(({ state }) => state === 'differs');
-  return { rows: judged, first: first === null || !hidden[first] ? first : next < 0 ? null : next };
 }
 
 export const comparisonRoute = (context: ServerContext): Endpoint =>
@@ -215,7 +192,7 @@ export const comparisonRoute = (context: ServerContext): Endpoint =>
             await factsOf(context, both[0], showsBodies),
             await factsOf(context, both[1], showsBodies),
           );
-          return jsonText(200, JSON.stringify(withUnknown(comparison, both)));
+          return jsonText(200, JSON.stringify(comparison));
         }),
       ),
   });

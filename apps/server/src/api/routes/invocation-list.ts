@@ -1,7 +1,12 @@
 /**
  * `GET /api/v1/invocations`: finds runs.
  */
-import { invocationList, invocationStatus, isDefinitionPath } from '@stormglass/contract';
+import {
+  invocationList,
+  invocationStatus,
+  isDefinitionPath,
+  problemFor,
+} from '@stormglass/contract';
 import {
   type DefinitionKind,
   idOf,
@@ -17,6 +22,7 @@ import { cursorText, pageQuery } from '../../http/page-query.ts';
 import { loadRunSummaries } from './run-summaries.ts';
 import { statusText } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
+import { refuse } from '../../http/answer.ts';
 
 /** One value, or several with commas between them. */
 const several = (isValid: (value: string) => boolean, expected: string) =>
@@ -172,6 +178,15 @@ export async function filtersOfPaths(
     return targetFilter(context, folder === 'dags' ? 'dag' : 'function', name);
   });
   return (await Promise.all(filters)).flat();
+}
+
+/** Refuses a path that names nothing, now or in the past, since ignoring it would look like a full answer. */
+export async function refusalOfUnknownPath(context: ServerContext, paths: readonly string[]) {
+  const filters = await filtersOfPaths(context, paths);
+  const unknown = paths.find((_path, at) => filters[at]?.ids.length === 0);
+  return unknown === undefined
+    ? undefined
+    : refuse(problemFor('invalid-request', `No function or DAG is or was called ${unknown}.`));
 }
 
 export function invocationListRoute(context: ServerContext): Endpoint {

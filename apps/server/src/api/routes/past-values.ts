@@ -8,6 +8,7 @@ import {
   type Capsule,
   type EncodedValue,
   etagOf,
+  EXPIRY_WRITER,
   type Key,
   siblingsOf,
   valueOf,
@@ -91,7 +92,11 @@ export async function stateDuring(
   if (after === undefined && capsule !== undefined) {
     const isOlder =
       capsule.kind === 'register' &&
-      capsule.writes.every(({ timestamp }) => timestamp / TIMESTAMPS_PER_MS < fromMs);
+      // The tombstone of an expiry has the timestamp of the value, and its own time as its counter.
+      capsule.writes.every(
+        ({ writer, counter, timestamp }) =>
+          (writer === EXPIRY_WRITER ? counter : timestamp) / TIMESTAMPS_PER_MS < fromMs,
+      );
     return isOlder || before?.etag === etag
       ? { values: valuesOf(capsule), ...expiryFactsOf(capsule) }
       : undefined;

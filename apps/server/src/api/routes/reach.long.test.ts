@@ -120,7 +120,7 @@ test('it follows later states of a counter, started runs, and runs that wait or 
 });
 
 test('untraced, truncated and forgotten runs are gaps', async () => {
-  const { ok, run, define, put, settled } = await startServerWithPast();
+  const { ok, run, define, put, send, settled } = await startServerWithPast();
   await define({
     look: "(cloud) => cloud.get('rate')",
     flood: "async (cloud) => { for (let at = 0; at <= 10000; at += 1) await cloud.get('k'); }",
@@ -132,6 +132,7 @@ test('untraced, truncated and forgotten runs are gaps', async () => {
   await put('rate', 5);
   const reader = await run('functions/look');
   expect(await reasons()).toEqual([]);
+  expect((await send('GET', '/api/v1/reach?key=rate&skip=functions/lok')).statusCode).toBe(400);
   await run('functions/look', {}, { trace: 'off' });
   expect(await reasons()).toEqual(['untraced']);
   await run('functions/flood');

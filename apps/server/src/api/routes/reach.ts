@@ -6,7 +6,7 @@ import { listed } from '@stormglass/control';
 import { etagOf } from '@stormglass/core';
 import { type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
 import { jsonText, refuse } from '../../http/answer.ts';
-import { filtersOfPaths } from './invocation-list.ts';
+import { filtersOfPaths, refusalOfUnknownPath } from './invocation-list.ts';
 import type { ServerContext } from './server-context.ts';
 
 const REACH_MS_MAX = 10_000;
@@ -70,10 +70,10 @@ export const reachRoute = (context: ServerContext): Endpoint =>
             'This server records no history: HISTORY_MB is 0, or its log says why.',
           ),
         );
-      const targets = await filtersOfPaths(
-        context,
-        skip.filter((name) => !name.startsWith(KEYS)),
-      );
+      const paths = skip.filter((name) => !name.startsWith(KEYS));
+      const unknown = await refusalOfUnknownPath(context, paths);
+      if (unknown !== undefined) return unknown;
+      const targets = await filtersOfPaths(context, paths);
       const search = {
         ...{ key, etag: etag ?? '', direction, isCurrent: etag === current },
         skippedPrefixes: skip.flatMap((name) =>

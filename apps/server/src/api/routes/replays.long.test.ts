@@ -1,7 +1,8 @@
 // Replaying real runs, with real functions.
 import { allLevels } from '@stormglass/core';
 import { startMockService } from '@stormglass/outbound/testkit';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { call, endpointsOf } from '../../testkit/test-endpoints.ts';
 import {
   discountOf,
   openTicketShop,
@@ -72,6 +73,7 @@ test('a request without runs or with an invalid draft is refused', async () => {
     await statusOf({ draft: { functions: [{ name: 'f', source: 'export default (' }] } }),
   ).toBe(400);
   expect(await statusOf({ of: ['functions/f'], last: 501 })).toBe(400);
+  expect(await statusOf({ of: ['functions/misspelled'] })).toBe(400);
   expect(await statusOf({ invocations: ['none'] })).toBe(404);
 });
 
@@ -257,8 +259,9 @@ test('what is unknown is never a verdict', async () => {
   );
 });
 
-test('times, UUIDs and random numbers repeat, and the seed is kept only if it was used', async () => {
-  const { ok, run, define, replay, settled } = await startServerWithPast();
+test('times, UUIDs and random numbers repeat, and no answer has the seed', async () => {
+  const { ok, run, define, replay, settled, cluster } = await startServerWithPast();
+  const invoke = vi.spyOn(cluster.gateway, 'invoke');
   const own = '[Date.now(), crypto.randomUUID(), Math.random()]';
   await define({ f: `() => ${own}`, plain: '() => 1' });
   const id = await run('functions/f');
@@ -269,12 +272,10 @@ test('times, UUIDs and random numbers repeat, and the seed is kept only if it wa
   expect(
     await replay(await run('functions/plain'), { plain: '() => Math.random() * 0 + 1' }),
   ).toMatchObject(SAME);
-  expect(
-    JSON.stringify([
-      await ok('GET', `/invocations/${id}`),
-      await ok('GET', `/invocations/${id}/trace`),
-    ]),
-  ).not.toMatch(/"seed"/u);
+  const seed = invoke.mock.calls[0]?.[0].seed ?? '';
+  expect(seed).toMatch(/^\w{20,}$/u);
+  for (const path of ['', `/${id}`, `/${id}/trace`, `/${id}/comparison?with=${id}`])
+    expect(JSON.stringify(await ok('GET', `/invocations${path}`))).not.toContain(seed);
 });
 
 test('a run that depends on a module variable cannot be replayed', async () => {
@@ -293,14 +294,26 @@ test('a run that depends on a module variable cannot be replayed', async () => {
   expect(runs).not.toContainEqual(expect.objectContaining(DIFFERS));
 });
 
-test('code that names a masked field is not replayed', async () => {
-  const { run, define, replay } = await startServerWithPast();
-  await define({ f: '(user) => user.name' });
+test('code gets no mask, except in a header that no code of the run names', async () => {
+  const { ok, run, define, replay } = await startServerWithPast();
+  await define({ f: '(user) => user.name', g: '(request) => request.path' });
   const id = await run('functions/f', { user: { name: 'Ada', pin: '[masked]' } });
-  expect(await replay(id)).toMatchObject(SAME);
-  expect(await replay(id, { f: '(user) => user.pin.length' })).toMatchObject(
-    cannot('not-kept', 'pin'),
-  );
+  expect(await replay(id)).toMatchObject(cannot('not-kept', 'user'));
+  const request = { path: '/a', headers: { authorization: '[masked]' } };
+  const withHeader = await run('functions/g', { request });
+  expect(await replay(withHeader)).toMatchObject(SAME);
+  const g = {
+    name: 'g',
+    source: "import check from './check.js'; export default (request) => check(request);",
+    files: {
+      'check.js': 'export default (one) => one.headers.authorization.length > 8 || one.path;',
+    },
+  };
+  const { runs } = await ok('POST', '/replays', {
+    invocations: [withHeader],
+    draft: { functions: [g] },
+  });
+  expect(runs).toMatchObject([cannot('not-kept', 'authorization')]);
 });
 
 test('the writes of parallel branches keep the order of the run', async () => {
@@ -317,4 +330,243 @@ test('the writes of parallel branches keep the order of the run', async () => {
   expect(await replay(id, { early: slow })).toMatchObject(SAME);
   const twice = "async (cloud) => { await cloud.put('k', 1); await cloud.put('k', 'early'); }";
   expect(await replay(id, { early: twice })).toMatchObject(cannot('new-read', 'unknown order'));
+});
+
+/** Calls `f` through an endpoint, and resolves with the id of the run once that has ended. */
+async function runOfEndpoint(
+  { define, ok, send }: Awaited<ReturnType<typeof startServerWithPast>>,
+  code: string,
+  http: object,
+): Promise<string> {
+  await define({ f: code });
+  const base = await endpointsOf(send).trigger('f', http);
+  const id = String((await call(`${base}/f`)).headers['x-invocation-id']);
+  await ok('GET', `/invocations/${id}?wait=20000`);
+  return id;
+}
+
+const refusal = (before: string) => `async (cloud) => { ${before}; return { statusCode: 409 }; }`;
+const PUT = "await cloud.put('refused', 1)";
+const COMMITTED = `${PUT}; await cloud.commit()`;
+
+const ERROR_RESPONSES: [string, object, string, string, object][] = [
+  ['a put fails a default endpoint', {}, '', PUT, DIFFERS],
+  ['a start fails it too', {}, '', "await cloud.start('g')", DIFFERS],
+  ['a draft repairs that failure', {}, PUT, '', DIFFERS],
+  ['a committed put is kept', {}, COMMITTED, `console.log(1); ${COMMITTED}`, SAME],
+  [
+    'a put after a commit is not',
+    {},
+    `await cloud.start('g'); ${COMMITTED}`,
+    `await cloud.start('g'); ${COMMITTED}; ${PUT}`,
+    DIFFERS,
+  ],
+  ['rollbackOn4xx drops a put', { rollbackOn4xx: true }, '', PUT, SAME],
+  ['an asynchronous endpoint fails', { async: true }, '', 'console.log(1)', SAME],
+  ['or commits', { async: true, rollbackOn4xx: false }, PUT, `${PUT}; ${PUT}`, SAME],
+];
+
+test("an endpoint's rules for an error response apply to the draft", async () => {
+  const server = await startServerWithPast();
+  await server.define({ g: '() => 1' });
+  for (const [name, http, own, draft, verdict] of ERROR_RESPONSES) {
+    const id = await runOfEndpoint(server, refusal(own), http);
+    expect(await server.replay(id, { f: refusal(draft) }), name).toMatchObject(verdict);
+  }
+});
+
+test('a delivery without its id fails again at its write or its request', async () => {
+  const post = "fetch('http://127.0.0.1:1/', { method: 'POST' })";
+  const server = await startServerWithPast();
+  const { ok, replay } = server;
+  for (const effect of ["cloud.put('k', 1)", post]) {
+    const id = await runOfEndpoint(server, `async (cloud) => { await ${effect}; }`, {
+      idempotencyKey: 'headers.x-delivery',
+    });
+    expect((await ok('GET', `/invocations/${id}`)).error.type).toBe('invalid-idempotency-key');
+    expect(await replay(id)).toMatchObject(SAME);
+    expect(await replay(id, { f: '() => 1' })).toMatchObject(DIFFERS);
+  }
+});
+
+test('an update of a flushed key fails in a replay as in a run', async () => {
+  const { run, define, replay } = await startServerWithPast();
+  const sourceOf = (between: string) => ({
+    f: `async (cloud) => { await cloud.put('k', 1); ${between}; await cloud.update('k', (n) => n + 1); }`,
+  });
+  await define(sourceOf(''));
+  const id = await run('functions/f', {}, { consistency: 'lww' });
+  expect(await replay(id, sourceOf('await cloud.flush()'))).toMatchObject(DIFFERS);
+});
+
+test('a wait is a part of the outcome, and a write before it is no state of the store', async () => {
+  const { ok, run, define, replay } = await startServerWithPast();
+  await define({
+    open: "(cloud) => cloud.put('state', 'asked')",
+    close:
+      "async (cloud) => { if (await cloud.get('state') === 'asked') await cloud.put('state', 'done'); }",
+  });
+  const nodes = ['open', 'close'].map((id) => ({ id, function: id }));
+  await ok('PUT', '/dags/flow', {
+    nodes: [...nodes, { id: 'ask', wait: {} }],
+    edges: [
+      { from: 'open', to: 'ask' },
+      { from: 'ask', to: 'close' },
+    ],
+  });
+  const id = await run('dags/flow');
+  await ok('POST', `/invocations/${id}/resume`, { node: 'ask', value: 'yes' });
+  await ok('GET', `/invocations/${id}?wait=20000`);
+  expect(await replay(id, { open: '() => undefined' })).toMatchObject(cannot('new-read', 'state'));
+  const unasked = { name: 'flow', nodes, edges: [{ from: 'open', to: 'close' }] };
+  expect(await replay(id, {}, [unasked])).toMatchObject(DIFFERS);
+});
+
+test("a DAG's new timeout and its new handler apply to the draft", async () => {
+  const { ok, run, define, replay } = await startServerWithPast();
+  await define({ f: "async (cloud) => { await cloud.sleep(300); throw new Error('no'); }" });
+  await define({ clean: '() => 1' });
+  const dag = { nodes: [{ id: 'f', function: 'f' }], edges: [], timeoutMs: 60_000 };
+  await ok('PUT', '/dags/d', dag);
+  const id = await run('dags/d');
+  const withSettings = (settings: object) => replay(id, {}, [{ name: 'd', ...dag, ...settings }]);
+  expect(await withSettings({ timeoutMs: 100 })).toMatchObject(cannot('limit'));
+  const { verdict, rows } = await withSettings({ onFailure: { function: 'clean' } });
+  expect(verdict).toBe('differs');
+  expect(rows).toContainEqual(expect.objectContaining({ kind: 'start' }));
+});
+
+test('a response takes its time, and one that the run gave up on is unknown', async () => {
+  const { ok, run, define, replay } = await startServerWithPast();
+  const service = await startMockService(({ url }, response) => {
+    if (url === '/slow') setTimeout(() => response.end('slow'), 1_000);
+  });
+  await ok('PUT', '/outbound-hosts', { hosts: [service.host] });
+  const sourceOf = (path: string, timeoutMs: number) => ({
+    f: `() => fetch('${service.url}/${path}', { signal: AbortSignal.timeout(${timeoutMs}) }).then((one) => one.text(), () => 'fallback')`,
+  });
+  await define(sourceOf('slow', 60_000));
+  expect(await replay(await run('functions/f'), sourceOf('slow', 1))).toMatchObject(DIFFERS);
+  await define(sourceOf('never', 50));
+  expect(await replay(await run('functions/f'), sourceOf('never', 20_000))).toMatchObject(
+    cannot('new-request', 'longer'),
+  );
+});
+
+test('a response holds only on its side of an unsafe request', async () => {
+  const { ok, run, define, replay } = await startServerWithPast();
+  let balance = 100;
+  const service = await startMockService(({ method }, response) => {
+    if (method === 'POST') balance -= 10;
+    response.end(String(balance));
+  });
+  await ok('PUT', '/outbound-hosts', { hosts: [service.host] });
+  const sourceOf = (body: string) => ({
+    f: `async () => {
+      const get = (init) => fetch('${service.url}/balance', init).then((one) => one.json());
+      const post = (path) => fetch('${service.url}/' + path, { method: 'POST' });
+      ${body};
+    }`,
+  });
+  const verdictOf = async (own: string, draft: string) => {
+    await define(sourceOf(own));
+    return replay(await run('functions/f'), sourceOf(draft));
+  };
+  const [a, b] = ["await post('a')", "await post('b')"];
+  const unknown = cannot('new-request');
+  expect(
+    await verdictOf(`const n = await get(); ${a}; return n`, `${a}; return get()`),
+  ).toMatchObject(unknown);
+  expect(await verdictOf(`await get(); ${a}; return get()`, `${a}; return get()`)).toMatchObject(
+    SAME,
+  );
+  expect(await verdictOf(`${a}; ${b}`, `${b}; ${a}`)).toMatchObject(unknown);
+  expect(await verdictOf(`${a}; ${b}`, b)).toMatchObject(DIFFERS);
+  expect(await verdictOf('return get()', "return get({ redirect: 'manual' })")).toMatchObject(
+    unknown,
+  );
+});
+
+test('the order of members makes no difference, also beside a long number', async () => {
+  const { run, define, replay } = await startServerWithPast();
+  await define({ f: '() => ({ total: 0.1 + 0.2, id: 1 })' });
+  const id = await run('functions/f');
+  expect(await replay(id, { f: '() => ({ id: 1, total: 0.1 + 0.2 })' })).toMatchObject(SAME);
+});
+
+test('messages between the calls of a run are sent again', async () => {
+  const { ok, run, define, replay } = await startServerWithPast();
+  const sourceOf = (message: number) => ({
+    f: `async (cloud) => { await cloud.send(cloud.id, ${message}); await cloud.recv(); }`,
+  });
+  await define(sourceOf(1));
+  const id = await run('functions/f', {}, { consistency: 'lww' });
+  expect((await ok('GET', `/invocations/${id}`)).status).toBe('succeeded');
+  expect(await replay(id)).toMatchObject(SAME);
+  expect(await replay(id, sourceOf(2))).toMatchObject(DIFFERS);
+});
+
+test.for(allLevels)(
+  'at %s concurrent runs that restart replay as the same',
+  async (consistency) => {
+    const { ok, run, define, settled } = await startServerWithPast();
+    await define({
+      move: `async (from, to, cloud) => {
+      const [had, has] = [(await cloud.get('account:' + from)) ?? 2, (await cloud.get('account:' + to)) ?? 2];
+      if (had === 0) throw new Error('empty');
+      await cloud.put('account:' + from, had - 1);
+      await cloud.put('account:' + to, has + 1);
+      await cloud.merge('moves', cloud.lattice.counter(1));
+      return [crypto.randomUUID(), await cloud.update('last', (n) => (n ?? 0) + 1), await cloud.get('moves')];
+    }`,
+    });
+    const invocations = await Promise.all(
+      Array.from({ length: 6 }, (_, at) =>
+        run('functions/move', { from: at % 2, to: 2 }, { consistency, store: `result:${at}` }),
+      ),
+    );
+    await settled();
+    const before = await ok('GET', '/keys?limit=100');
+    const { runs } = await ok('POST', '/replays', { invocations });
+    // A run that has lost too many validations met a fault.
+    expect(
+      runs.filter(({ verdict, reason }) => verdict !== 'same' && reason !== 'unfinished'),
+    ).toEqual([]);
+    expect(await ok('GET', '/keys?limit=100')).toEqual(before);
+  },
+);
+
+test('a run that has lost its worker is replayed by its last attempt, and sends nothing again', async () => {
+  const { ok, run, define, replay, cluster } = await startServerWithPast();
+  const service = await startMockService(({ url }, response) => {
+    const isFirstLookup = url === '/rate' && service.received.length === 1;
+    if (!isFirstLookup) response.end('7');
+  });
+  await ok('PUT', '/outbound-hosts', { hosts: [service.host] });
+  await define({
+    f: `async (cloud) => {
+      const rate = await (await fetch('${service.url}/rate')).json();
+      await fetch('${service.url}/charge', { method: 'POST', body: crypto.randomUUID() });
+      await cloud.put('rate', rate);
+    }`,
+  });
+  const running = run('functions/f');
+  await service.untilReceived(1);
+  const [lost] = cluster.supervisor.workers();
+  await cluster.supervisor.addWorker();
+  cluster.supervisor.killWorker(lost?.id ?? '');
+  const id = await running;
+  expect(await ok('GET', `/invocations/${id}`)).toMatchObject({ status: 'succeeded', attempts: 2 });
+  expect(await replay(id)).toMatchObject(SAME);
+  expect(service.received).toHaveLength(3);
+});
+
+test('a forgotten run is not replayed', async () => {
+  const { ok, run, define, send, settled } = await startServerWithPast();
+  await define({ f: '() => crypto.randomUUID()' });
+  const id = await run('functions/f');
+  await settled();
+  await ok('POST', '/forget', { invocations: [id] });
+  expect((await send('POST', '/api/v1/replays', { invocations: [id] })).statusCode).toBe(404);
+  expect(await ok('POST', '/replays', { of: ['functions/f'] })).toMatchObject({ runs: [] });
 });

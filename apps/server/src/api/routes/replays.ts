@@ -13,7 +13,7 @@ import type { BroughtDefinitions } from '@stormglass/runtime';
 import { jsonText, refuse, refuseFailure } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import { bindBundledDraft } from './bind-draft.ts';
-import { filtersOfPaths } from './invocation-list.ts';
+import { filtersOfPaths, refusalOfUnknownPath } from './invocation-list.ts';
 import { stateDuring, valuesOfVersion } from './past-values.ts';
 import { tracedRunOf } from './run-family.ts';
 import type { ServerContext } from './server-context.ts';
@@ -91,6 +91,12 @@ export const replayRoute = (context: ServerContext): Endpoint =>
       if (refusal !== undefined) return refuseFailure(refusal);
       const definitions = await bindBundledDraft(context, caller, draft);
       if ('kind' in definitions) return definitions;
+      const drafted = pathsOf(definitions);
+      const unknown = await refusalOfUnknownPath(
+        context,
+        (of ?? []).filter((path) => !drafted.includes(path)),
+      );
+      if (unknown !== undefined) return unknown;
       const time = new AbortController();
       const cancels = [
         context.after(REPLAY_MS_MAX, () => time.abort()),
@@ -99,7 +105,7 @@ export const replayRoute = (context: ServerContext): Endpoint =>
       try {
         const runs: RunRecord[] = [];
         for (const id of invocations ??
-          (await newestCallers(context, of ?? pathsOf(definitions), last, time.signal))) {
+          (await newestCallers(context, of ?? drafted, last, time.signal))) {
           const run = await context.runs.find(id);
           if (run !== undefined) runs.push(run);
           else if (invocations !== undefined)

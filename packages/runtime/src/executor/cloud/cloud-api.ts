@@ -42,7 +42,6 @@ import {
 } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
-import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
 import type { Address } from '../../ports/transport.ts';
 import type { DecodedValueOf, DecodedValues } from '../../ports/value-decoder.ts';
@@ -116,7 +115,6 @@ type ArgumentsRead = Pick<GetResult, 'session' | 'found' | 'restart' | 'failure'
 type WriteResult = MessageOf<'cache.write-result'>;
 
 interface CloudApiOptions extends ReplayedCallsOptions {
-  readonly ports: Ports;
   readonly worker: WorkerId;
   readonly incarnation: number;
   readonly effects: EffectGate;

@@ -13,6 +13,7 @@ import {
   type Session,
 } from '@stormglass/core';
 import type { CloudReply, CloudRequest, Outcome } from '../../ports/function-host.ts';
+import type { Ports } from '../../ports/ports.ts';
 import type { OutboundAsk } from '../../protocol/values/outbound.ts';
 import type {
   RecordedCall,
@@ -20,6 +21,7 @@ import type {
   ReplayAsk,
   ReplayStep,
 } from '../../protocol/values/replay.ts';
+import { receiptsOfStep } from '../../protocol/values/replayed-changes.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
 import { deferredOf } from '../attempt/deferred-request.ts';
@@ -31,6 +33,7 @@ type Values = readonly (EncodedValue | undefined)[];
 
 export interface ReplayedCallsOptions {
   readonly executor: ExecutorId;
+  readonly ports: Ports;
   readonly askReplay: (
     local: LocalAttempt,
     path: string,
@@ -44,12 +47,9 @@ interface CallState {
   readonly steps: StepQueue;
   /** The receipts that the server knows the call to have. */
   known: Session['receipts'];
-  /** The replies of the fetches that get no response, by their id. Only an abort ends them. */
+  /** The replies of the fetches that wait for their response, by their id. */
   readonly unanswered: Map<number, Reply>;
 }
-
-/** The steps that leave a receipt. */
-const EFFECTS: ReadonlySet<ReplayStep['type']> = new Set(['write', 'defer', 'commit', 'wait']);
 
 /** `undefined` for a request that the executor serves as in any dry run. */
 function stepOf(request: CloudRequest): ReplayStep | undefined {
@@ -66,7 +66,15 @@ function stepOf(request: CloudRequest): ReplayStep | undefined {
     case 'put': {
       const { key, value, ttlMs, isValidated, keepTtl = ttlMs === undefined } = request;
       const keepsExpiry = isValidated === true && keepTtl;
-      return { type: 'write', key, operation: 'put', value, ttlMs, keepsExpiry };
+      return {
+        type: 'write',
+        key,
+        operation: 'put',
+        value,
+        ttlMs,
+        isUpdate: isValidated,
+        keepsExpiry,
+      };
     }
     case 'delete':
       return { type: 'write', key: request.key, operation: 'delete' };
@@ -91,6 +99,11 @@ function reportOf(request: CloudRequest): ReplayStep | undefined {
   return request.type === 'start' || request.type === 'resume' || request.type === 'cancel'
     ? { type: 'defer', request: deferredOf(request) }
     : undefined;
+}
+
+function withReceiptsOf(id: string, step: ReplayStep, session: Session): Session {
+  const added = receiptsOfStep(id, step, session);
+  return added.length === 0 ? session : recordReceipts(session, added);
 }
 
 const replyOf = (answer: ReplayAnswer): CloudReply =>
@@ -120,7 +133,7 @@ export class ReplayedCalls {
     const id = this.#nextId();
     const ask = { type: 'replay', id, sees: [...(session.receipts?.keys() ?? [])], step } as const;
     this.#options.askReplay(local, path, ask, (answer) =>
-      then(answer, EFFECTS.has(step.type) ? recordReceipts(session, [id]) : session),
+      then(answer, withReceiptsOf(id, step, session)),
     );
   }
 
@@ -184,11 +197,31 @@ export class ReplayedCalls {
         next();
       } else {
         this.#send(call, step, (given) => {
-          if (given.status === 'unanswered' && request.type === 'fetch') {
-            state.unanswered.set(request.id, reply);
+          if (request.type === 'fetch' && 'delayMs' in given) {
+            this.#answerLater(call, request, given, reply);
             next();
           } else answer(replyOf(given));
         });
+      }
+    });
+  }
+
+  /** A response takes the time that it took in the run, so that timeouts and races have their effect. */
+  #answerLater(
+    call: Call,
+    { id, request: { method, url } }: Extract<CloudRequest, { type: 'fetch' }>,
+    answer: Extract<ReplayAnswer, { delayMs: number }>,
+    reply: Reply,
+  ): void {
+    const { unanswered } = this.#stateOf(call);
+    unanswered.set(id, reply);
+    this.#options.ports.timers.after(answer.delayMs, () => {
+      if (!unanswered.has(id) || !call.local.calls.has(call)) return;
+      if (answer.status === 'unanswered')
+        this.#send(call, { type: 'overdue', method, url }, () => undefined);
+      else {
+        unanswered.delete(id);
+        reply({ status: 'fetched', outcome: answer.outcome });
       }
     });
   }
@@ -214,6 +247,7 @@ export class ReplayedCalls {
   /** Reports the function's end, after the requests that it has not awaited. */
   end(call: Call, outcome: Exclude<Outcome, { status: 'cut-off' }>, then: () => void): void {
     const report = (): void => {
+      this.#stateOf(call).unanswered.clear();
       const ending =
         outcome.status === 'failed'
           ? { failure: outcome.failure }
@@ -232,7 +266,7 @@ export class ReplayedCalls {
     const { receipts } = call.session;
     const sees = receipts === state.known ? undefined : [...(receipts?.keys() ?? [])];
     const id = this.#nextId();
-    if (EFFECTS.has(step.type)) call.session = recordReceipts(call.session, [id]);
+    call.session = withReceiptsOf(id, step, call.session);
     state.known = call.session.receipts;
     this.#options.askReplay(call.local, call.path, { type: 'replay', id, sees, step }, (answer) => {
       if (call.local.calls.has(call)) then(answer);

@@ -52,10 +52,13 @@ const replayStep = z.discriminatedUnion('type', [
     /** A merge has its operand here. */
     value: z.string().optional(),
     ttlMs: z.number().optional(),
+    isUpdate: z.boolean().optional(),
     /** The put of an update keeps the expiry of the value that it has read. */
     keepsExpiry: z.boolean().optional(),
   }),
   z.object({ type: z.literal('fetch'), request: fetchRequest }),
+  /** The call has waited for a response for longer than the run did. */
+  z.object({ type: z.literal('overdue'), method: z.string(), url: z.string() }),
   z.object({ type: z.literal('defer'), request: deferredRequest }),
   /** After a commit, unlike after a flush, the call reads from the store again. */
   z.object({ type: z.enum(['flush', 'commit']) }),
@@ -94,9 +97,10 @@ export const replayAnswer = z.discriminatedUnion('status', [
   z.object({ status: z.literal('begun'), call: recordedCall }),
   z.object({ status: z.literal('values'), values: z.array(z.string().optional()).readonly() }),
   z.object({ status: z.enum(['done', 'none']) }),
-  z.object({ status: z.literal('fetched'), outcome: fetchOutcome }),
-  /** The recorded call aborted the request, or ended before its response. */
-  z.object({ status: z.literal('unanswered') }),
+  /** The call gets the outcome after `delayMs`, as in the run. */
+  z.object({ status: z.literal('fetched'), outcome: fetchOutcome, delayMs: z.number() }),
+  /** The recorded call aborted the request, or ended before its response. After `delayMs` it is overdue. */
+  z.object({ status: z.literal('unanswered'), delayMs: z.number() }),
   z.object({ status: z.literal('message'), from: z.string(), message: z.string() }),
   z.object({ status: z.literal('misused'), detail: z.string() }),
   z.object({ status: z.literal('refused'), failure }),

@@ -48,16 +48,18 @@ interface Beginning extends Pick<
 
 /** The field `settings` of `invocation.started`. */
 function settingsField(
-  { on4xx, on5xx, failsOn4xx, store, timeoutMs, isOfEndpoint, stream }: Invocation['request'],
+  request: Invocation['request'],
   isInSequence: boolean,
 ): { readonly settings: string } | undefined {
+  const { on4xx, on5xx, failsOn4xx, isQueued, missingId, store, timeoutMs, isOfEndpoint, stream } =
+    request;
   if (
     !isInSequence &&
     (on4xx ?? on5xx ?? store ?? timeoutMs ?? isOfEndpoint ?? stream) === undefined
   )
     return undefined;
   const settings: ReplayedSettings = {
-    ...{ on4xx, on5xx, failsOn4xx, timeoutMs, isOfEndpoint, stream },
+    ...{ on4xx, on5xx, failsOn4xx, isQueued, missingId, timeoutMs, isOfEndpoint, stream },
     store: store && localName(store),
     isSequential: isInSequence || undefined,
   };

@@ -14,6 +14,7 @@ import {
   type Session,
 } from '@stormglass/core';
 import type { EventSink } from '../../ports/event-sink.ts';
+import { replayedChangesOf } from '../../protocol/values/replayed-changes.ts';
 import type { Invocation } from '../state/invocation.ts';
 
 /**
@@ -63,6 +64,16 @@ function changesText(keys: readonly Key[], hasStarts: boolean): string {
   ].join(' and ');
 }
 
+/** What the session has to commit, and which of that no flush has made durable. */
+export function changesOf({ request, attempt: { commits } }: Invocation, session: Session) {
+  if (request.replay !== undefined) return replayedChangesOf(session);
+  return {
+    hasChanges: hasChanges(session),
+    unflushedKeys: commits.unflushedOf(session),
+    hasUnflushedStarts: session.starts?.keys().some((id) => !commits.isStarted(id)) === true,
+  };
+}
+
 /** The failure of a finished attempt that must not commit. */
 export function rollbackOf(invocation: Invocation, session: Session): Failure | undefined {
   const found = errorResponseIn(invocation);
@@ -77,7 +88,7 @@ export function rollbackOf(invocation: Invocation, session: Session): Failure | 
   const isRolledBack = invocation.request[`on${range}`] !== undefined;
   const { isQueued, failsOn4xx } = invocation.request;
   const isDropped = isRolledBack && (range === '5xx' || failsOn4xx !== true);
-  if (isQueued === true && (isDropped || !hasChanges(session))) {
+  if (isQueued === true && (isDropped || !changesOf(invocation, session).hasChanges)) {
     const detail = `${sentence}, but the sender has already had its 202, so it will not try again.`;
     return { type: 'rolled-back', node, detail };
   }
@@ -87,9 +98,7 @@ export function rollbackOf(invocation: Invocation, session: Session): Failure | 
     return { type: 'rolled-back', node, detail };
   }
   if (invocation.request.failsOn4xx !== true) return undefined;
-  const { commits } = invocation.attempt;
-  const keys = commits.unflushedOf(session);
-  const hasStarts = session.starts?.keys().some((id) => !commits.isStarted(id)) === true;
+  const { unflushedKeys: keys, hasUnflushedStarts: hasStarts } = changesOf(invocation, session);
   if (keys.length === 0 && !hasStarts) return undefined;
   const detail =
     `${sentence}, but the run has ${changesText(keys, hasStarts)}, and none of that is committed. ` +

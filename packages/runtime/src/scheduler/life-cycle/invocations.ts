@@ -105,7 +105,7 @@ import type { Fleet } from '../workers/fleet.ts';
 import { type AdmissionOptions, entryOf, overloaded, refuse } from './admission.ts';
 import { failureOfLastAttempt, remainderWithout, sendLost } from './after-loss.ts';
 import type { Loss } from './attempt-gate.ts';
-import { failureOfMissingId, warnOfDrop } from './error-responses.ts';
+import { dropsWrites, failureOfMissingId, warnOfDrop } from './error-responses.ts';
 import { type Gate, isExternalEffect } from './gate.ts';
 import { type Judgement, judgeTimeout, type Occasion } from './judge-timeout.ts';
 import { timeFactsOf, timeoutDetail } from './late-runs.ts';
@@ -127,6 +127,7 @@ import { SpaceTurns } from './space-turns.ts';
 import { afterShield } from './pending-cancellation.ts';
 import { type CommitWay, commitWayOf, type Verdict, verdictOf } from './verdict.ts';
 import type { CommitsOptions } from '../commit/commits.ts';
+import { isSafeRequest } from '../../protocol/values/outbound.ts';
 
 type Writable<Fields> = { -readonly [Name in keyof Fields]: Fields[Name] };
 
@@ -138,9 +139,13 @@ interface Owned extends Writable<Invocation> {
 /** Output that an attempt asks to release: a flush, a message to another function, a request or a chunk. */
 export type Leaving = MessageOf<'scheduler.flush' | 'scheduler.effect' | 'scheduler.outbound'>;
 
+const isReplayedSend = (ask: MessageOf<'scheduler.outbound'>['ask']): boolean =>
+  ask.type === 'replay' &&
+  (ask.step.type === 'send' || (ask.step.type === 'fetch' && !isSafeRequest(ask.step.request)));
+
 const writesOrSends = (message: Leaving): boolean =>
   message.type === 'scheduler.outbound'
-    ? message.ask.type === 'fetch' && isExternalEffect(message)
+    ? (message.ask.type === 'fetch' && isExternalEffect(message)) || isReplayedSend(message.ask)
     : message.type === 'scheduler.effect' || hasChanges(message.session);
 
 const ENDED: AttemptState = { status: 'ended' };
@@ -681,9 +686,9 @@ export class Invocations {
     else if (way.type === 'drop') this.#drop(invocation, session);
     else {
       // The receipts of a replay say which of its steps have not been dropped.
-      const standing = invocation.request.replay && session;
+      const isStanding = invocation.request.replay !== undefined && !dropsWrites(invocation);
       commits.whenCommitted(invocation, session, () =>
-        this.#endUncommitted(invocation, session, standing),
+        this.#endUncommitted(invocation, session, isStanding ? session : undefined),
       );
     }
   }

@@ -5,7 +5,6 @@ import {
   type Failure,
   FLOW_LIMITS,
   groundsFailure,
-  hasChanges,
   type InvocationId,
   type Key,
   type MergedSessions,
@@ -14,12 +13,13 @@ import {
   watchFailure,
 } from '@stormglass/core';
 import { lengthOfGiven } from '../../protocol/values/given.ts';
+import { replayedChangesOf } from '../../protocol/values/replayed-changes.ts';
 import { reasonOf, type RestartReason } from '../../protocol/values/restart-reason.ts';
 import { checkStartLimits } from '../commit/start-notes.ts';
 import { waitsForLocks } from '../state/external-effects.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { updatedAfterFlush } from './lost-validations.ts';
-import { dropsWrites, failureOfMissingId, rollbackOf } from './error-responses.ts';
+import { changesOf, dropsWrites, failureOfMissingId, rollbackOf } from './error-responses.ts';
 
 export type Verdict =
   | { readonly type: 'commit' }
@@ -39,10 +39,16 @@ const CHECKPOINT_TOO_LARGE: Failure = {
 };
 
 /** Returns a verdict if the session's updates cannot be committed, regardless of what storage holds. */
-export function verdictOfUpdates({ attempt }: Invocation, session: Session): Verdict | undefined {
+export function verdictOfUpdates(
+  { attempt, request }: Invocation,
+  session: Session,
+): Verdict | undefined {
   // An update of a flushed key read the session's own write, which other runs may have replaced since the
   // flush.
-  const flushed = attempt.commits.firstFlushedOf(session.validated?.keys());
+  const flushed =
+    request.replay !== undefined
+      ? replayedChangesOf(session).flushedUpdate
+      : attempt.commits.firstFlushedOf(session.validated?.keys());
   if (flushed !== undefined) return { type: 'fail', failure: updatedAfterFlush(flushed) };
   const key = sideBySideKeyOf(session);
   return key === undefined ? undefined : { type: 'run-in-sequence', key };
@@ -61,7 +67,11 @@ export function verdictOf(invocation: Invocation, merged: MergedSessions): Verdi
   const failure = results.unhandled ?? rollbackOf(invocation, session);
   if (failure !== undefined) return { type: 'fail-if-valid', failure };
   const missingId = failureOfMissingId(invocation);
-  if (missingId && (results.checkpoint || hasChanges(session)) && !dropsWrites(invocation))
+  if (
+    missingId &&
+    (results.checkpoint || changesOf(invocation, session).hasChanges) &&
+    !dropsWrites(invocation)
+  )
     return { type: 'fail', failure: missingId };
   const [key] = mismatches;
   if (key !== undefined) {
