@@ -51,12 +51,13 @@ export async function measureAcrossRuns([later = '1000000']: readonly string[]):
     await printTime(`Reach of ${REACHED} runs behind ${later}`, `"count":${REACHED}`, () =>
       ask('GET', '/reach?key=tax'),
     );
+    const calls = Math.min(SMALL_CALLS, Number(later));
     const leastMs = { recorded: Infinity, plain: Infinity };
     for (const [name, source] of Object.entries(SMALL_SOURCES)) await api.putFunction(name, source);
     for (let round = 0; round < ROUNDS; round += 1)
       for (const name of ['recorded', 'plain'] as const) {
         const { cpuMs } = await costOf(server, async () => {
-          for (let call = 0; call < SMALL_CALLS; call += 1) await api.invokeFunction(name, {});
+          for (let call = 0; call < calls; call += 1) await api.invokeFunction(name, {});
         });
         leastMs[name] = Math.min(leastMs[name], cpuMs);
       }

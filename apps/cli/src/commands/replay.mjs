@@ -24,7 +24,7 @@ const OUTPUTS = ['result', 'write', 'request', 'start'];
  * @param {unknown} other
  */
 function valueText(value, other) {
-  const [whole = 'nothing', others = ''] = [JSON.stringify(value), JSON.stringify(other)];
+  const [whole, others] = [JSON.stringify(value) ?? 'nothing', JSON.stringify(other) ?? ''];
   let equal = 0;
   while (equal < whole.length && whole[equal] === others[equal]) equal += 1;
   const text = equal < VALUE_LENGTH_MAX ? whole : `…${whole.slice(equal - VALUE_LENGTH_MAX / 4)}`;
@@ -114,6 +114,8 @@ async function send(call) {
   } catch (error) {
     // The exit code 1 means that a run differs.
     const { exitCode, problem } = failureOf(error);
+    if (problem.type === 'invocation-not-found')
+      throw wrongUsage(`'${problem.invocation}' is no function, DAG or run that the server knows.`);
     throw exitCode === EXIT_CODES.refused
       ? new CommandFailure(EXIT_CODES.wrongInput, problem)
       : error;

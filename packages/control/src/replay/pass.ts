@@ -43,7 +43,8 @@ const CATCHING_UP_MS = 250;
 const STOPPED_CALL_MS = 3 * CATCHING_UP_MS;
 
 const DONE: ReplayAnswer = { status: 'done' };
-const CAUSES = 'The likely cause is a module variable, random bytes, or a race between calls.';
+const CAUSES =
+  'The likely cause is a module variable, random bytes, a measured duration, or a race between calls.';
 
 /** Thrown at an unsafe request that the run did not send. It ends the replay as `differs`. */
 export class NewUnsafeRequest extends Error {}

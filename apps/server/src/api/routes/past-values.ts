@@ -94,7 +94,7 @@ export async function stateDuring(
       capsule.kind === 'register' &&
       // The tombstone of an expiry has the timestamp of the value, and its own time as its counter.
       capsule.writes.every(
-        ({ writer, counter, timestamp }) =>
+        ({ writer, timestamp, counter = timestamp }) =>
           (writer === EXPIRY_WRITER ? counter : timestamp) / TIMESTAMPS_PER_MS < fromMs,
       );
     return isOlder || before?.etag === etag

@@ -538,9 +538,9 @@ test.for(allLevels)(
 
 test('a run that has lost its worker is replayed by its last attempt, and sends nothing again', async () => {
   const { ok, run, define, replay, cluster } = await startServerWithPast();
-  const service = await startMockService(({ url }, response) => {
-    const isFirstLookup = url === '/rate' && service.received.length === 1;
-    if (!isFirstLookup) response.end('7');
+  const hasLost = Promise.withResolvers<void>();
+  const service = await startMockService((_request, response) => {
+    void hasLost.promise.then(() => response.end('7'));
   });
   await ok('PUT', '/outbound-hosts', { hosts: [service.host] });
   await define({
@@ -555,10 +555,12 @@ test('a run that has lost its worker is replayed by its last attempt, and sends 
   const [lost] = cluster.supervisor.workers();
   await cluster.supervisor.addWorker();
   cluster.supervisor.killWorker(lost?.id ?? '');
+  hasLost.resolve();
   const id = await running;
+  const sent = service.received.length;
   expect(await ok('GET', `/invocations/${id}`)).toMatchObject({ status: 'succeeded', attempts: 2 });
   expect(await replay(id)).toMatchObject(SAME);
-  expect(service.received).toHaveLength(3);
+  expect(service.received).toHaveLength(sent);
 });
 
 test('a forgotten run is not replayed', async () => {
@@ -569,4 +571,24 @@ test('a forgotten run is not replayed', async () => {
   await ok('POST', '/forget', { invocations: [id] });
   expect((await send('POST', '/api/v1/replays', { invocations: [id] })).statusCode).toBe(404);
   expect(await ok('POST', '/replays', { of: ['functions/f'] })).toMatchObject({ runs: [] });
+});
+
+test('a retry is replayed with the outcomes that it began with', async () => {
+  const { ok, run, define, put, replay } = await startServerWithPast();
+  await define({
+    first: '() => 2',
+    second: "async (n, cloud) => n * (await cloud.get('rate')).value",
+  });
+  await ok('PUT', '/dags/d', {
+    nodes: ['first', 'second'].map((id) => ({ id, function: id })),
+    edges: [{ from: 'first', to: 'second', parameter: 'n' }],
+  });
+  const failed = await run('dags/d');
+  await put('rate', { value: 3 });
+  const { invocation, result } = await ok('POST', '/dags/d/invocations', {
+    rerun: { invocation: failed },
+  });
+  expect(result).toBe(6);
+  expect(await replay(invocation)).toMatchObject(SAME);
+  expect(await replay(invocation, { second: '(n) => n' })).toMatchObject(DIFFERS);
 });
