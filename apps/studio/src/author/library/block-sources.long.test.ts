@@ -6,10 +6,12 @@ import {
   putOutboundHosts,
   putSecret,
   putTrigger,
+  replayRuns,
   unwrap,
 } from '@stormglass/client';
 import { beforeAll, expect, test } from 'vitest';
 import { startRealServer } from '../../base/backend/testkit/real-server.ts';
+import type { BlockCode } from '../../base/document/block-versions.ts';
 import { sourceOfCode } from './block-sources.ts';
 import { startRecordingService } from './testkit/recording-service.ts';
 
@@ -69,6 +71,48 @@ test('a field is encoded in a URL, and keeps its type in JSON', async () => {
     },
   ]);
 });
+
+const SMALL = { match: 'all', conditions: [{ left: field('n'), test: '<', right: 10 }] };
+const STORED = { id: 'keep', block: 'put', key: 'replayed:row', value: 1 };
+
+test.each<[string, object, object]>([
+  ['put', { key: 'replayed:a', value: field('n') }, { ttlMs: 60_000 }],
+  ['get', { key: 'replayed:a' }, { key: 'replayed:absent' }],
+  ['find', { prefix: 'replayed:a', limit: { atMost: 5 } }, { prefix: field('absent') }],
+  ['merge', { key: 'replayed:set', lattice: 'set', item: field('n') }, { item: field('absent') }],
+  ['delete', { key: 'replayed:a' }, { key: 'replayed:b' }],
+  ['add', { number: field('n'), amount: 1 }, { amount: 2 }],
+  ['make', { name: 'made', value: field('n') }, { value: 0 }],
+  ['request', { method: 'POST', url: `http://${host}/`, body: { n: 1 } }, { body: { n: 2 } }],
+  ['if', SMALL, { conditions: [{ left: field('n'), test: '>', right: 10 }] }],
+  ['each', { list: [1, 2], match: 'all', conditions: [] }, { list: [1] }],
+  ['row', { row: [STORED] }, { row: [{ ...STORED, value: 2 }] }],
+  ['respond', { status: 200, body: field('n') }, { status: 201 }],
+  ['resume', { dag: 'one', name: 'nobody', wait: 'ask', answer: 1 }, { answer: field('absent') }],
+])(
+  'a run of the block %s is replayed, and differs with another form',
+  async (block, form, change) => {
+    const name = `replayed-${block}`;
+    await api.putFunction(name, sourceOfCode(`form-${block}` as BlockCode));
+    const dagOf = (changed: object) => ({
+      nodes: [
+        {
+          id: 'n',
+          function: name,
+          arguments: { form: { block, ...form, ...changed, from: ['request'] } },
+        },
+      ],
+    });
+    await unwrap(putDag(api.client, name, dagOf({})));
+    await invokeDag(api.client, name, { arguments: { n: { from1: { n: 3 } } } });
+    await api.settled();
+    const replayWith = async (changed: object) =>
+      (await unwrap(replayRuns(api.client, { draft: { dags: [{ name, ...dagOf(changed) }] } })))
+        .runs;
+    expect(await replayWith({})).toMatchObject([{ verdict: 'same' }]);
+    expect(await replayWith(change)).toMatchObject([{ verdict: 'differs' }]);
+  },
+);
 
 test('a form is encoded as one', async () => {
   const headers = { 'Content-Type': 'application/x-www-form-urlencoded' };

@@ -32,9 +32,12 @@ export const runsAddress = (filters: Query): string => `/runs${queryText(filters
 export const whyAddress = (run: InvocationId, key?: Key): string =>
   `/runs/${encodeURIComponent(run)}/why${queryText({ key })}`;
 
-/** @param b a run's id, or `draft` or `published` for a replay of `a` */
-export const compareAddress = (a: InvocationId, b: string): string =>
-  `/compare${queryText({ a, b })}`;
+/**
+ * @param b a run's id, or `draft` or `published` for a replay of `a`
+ * @param draft the tag under which the browser keeps that draft
+ */
+export const compareAddress = (a: InvocationId, b: string, draft?: string): string =>
+  `/compare${queryText({ a, b, draft })}`;
 
 export const reachAddress = (key: Key, etag: string): string => `/reach${queryText({ key, etag })}`;
 

@@ -33,6 +33,7 @@ import { Notice } from '../../base/ui/Notice.tsx';
 import across from './Across.module.css';
 import styles from './Compare.module.css';
 import { CompareMenu } from './CompareMenu.tsx';
+import { repeatsFirst } from './comparison-view.ts';
 import { ComparisonTable } from './ComparisonTable.tsx';
 import { Waiting } from './Waiting.tsx';
 
@@ -50,10 +51,11 @@ async function load(
   backend: Backend,
   a: string,
   b: string,
+  tag: string,
   signal: AbortSignal,
 ): Promise<ApiResult<Loaded | undefined>> {
   if (REPLAYS[b] === undefined) return compareInvocations(backend, a, b, { signal });
-  const draft = b === 'draft' ? loadReplayedDraft(backend.space) : {};
+  const draft = b === 'draft' ? loadReplayedDraft(backend.space, tag) : {};
   if (draft === undefined) return { ok: true, value: undefined };
   const answer = await replayRuns(backend, { draft, invocations: [a] }, { signal });
   return answer.ok ? { ok: true, value: answer.value.runs[0] } : answer;
@@ -109,7 +111,9 @@ function Consequences({ rows, first }: RunComparison) {
   const followers = rows.filter(({ cause }) => cause === first);
   const result = followers.findLast(({ kind, node }) => kind === 'result' && !/[/[]/u.test(node));
   const contrast = result && contrastOf(result);
-  const others = rows.filter(({ state }, at) => state === 'differs' && at !== first).length;
+  const others = rows.filter(
+    (row, at) => row.state === 'differs' && at !== first && !repeatsFirst(row, { rows, first }),
+  ).length;
   return (
     <>
       That is the first difference that matters.{' '}
@@ -195,14 +199,14 @@ function Verdict({
 
 export function CompareScreen() {
   const backend = useBackend();
-  const { a = '', b = '' } = useAddressQuery();
+  const { a = '', b = '', draft = '' } = useAddressQuery();
   const replayed = REPLAYS[b];
   const runA = useSnapshot(['run', a], () => getInvocation(backend, a)).value;
   const runB = useSnapshot(['run', replayed === undefined ? b : a], () =>
     getInvocation(backend, replayed === undefined ? b : a),
   ).value;
-  const { value: loaded, ...request } = useCancellable(`${a} ${b}`, (signal) =>
-    load(backend, a, b, signal),
+  const { value: loaded, ...request } = useCancellable(`${a} ${b} ${draft}`, (signal) =>
+    load(backend, a, b, draft, signal),
   );
   const comparison = loaded !== undefined && 'rows' in loaded ? loaded : undefined;
   const stepOf = ({ a: inA, b: inB, kind }: ComparedRow): string | undefined => {
@@ -231,8 +235,8 @@ export function CompareScreen() {
       />
       {isWithoutDraft && (
         <Notice tone="info">
-          This browser has no draft to replay. Open Publish… in the editor, and choose Compare
-          there.
+          This draft was kept only while its dialog was open. Open Publish… in the editor, and
+          choose Compare there.
         </Notice>
       )}
       {loaded !== undefined && (

@@ -13,7 +13,7 @@ import { runLabelOf } from '../../base/text/run-label.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Mark } from '../../base/ui/Mark.tsx';
 import styles from './Compare.module.css';
-import { fieldsOf, remarkOn, sectionsOf, type ShownRow } from './comparison-view.ts';
+import { fieldsOf, remarkOn, repeatsFirst, sectionsOf, type ShownRow } from './comparison-view.ts';
 
 const SIGNS = { same: '=', incidental: '≈', differs: '≠', follows: '', unknown: '?' } as const;
 
@@ -68,11 +68,11 @@ function Origin({ side: { version, writer, etag } }: { readonly side: ComparedSi
 function Cell({
   row,
   which,
-  isReplay,
+  showsOrigin,
 }: {
   readonly row: ComparedRow;
   readonly which: 'a' | 'b';
-  readonly isReplay: boolean;
+  readonly showsOrigin: boolean;
 }) {
   const side = row[which];
   const letter = <i aria-label={`In ${which.toUpperCase()}`} data-run={which} />;
@@ -102,7 +102,7 @@ function Cell({
         </span>
       ))}
       {more > 0 && <small>and {more === 1 ? '1 field' : `${more} fields`}</small>}
-      {row.state === 'differs' && row.kind === 'read' && !isReplay && <Origin side={side} />}
+      {row.state === 'differs' && row.kind === 'read' && showsOrigin && <Origin side={side} />}
     </div>
   );
 }
@@ -148,6 +148,7 @@ export function ComparisonTable({ comparison, heads, isReplay, stepOf }: Compari
             {section.rows.map((shown) => {
               const { at, row } = shown;
               const step = stepOf(row);
+              const showsOrigin = !isReplay && !repeatsFirst(row, comparison);
               return (
                 <li
                   key={at}
@@ -166,14 +167,14 @@ export function ComparisonTable({ comparison, heads, isReplay, stepOf }: Compari
                       </Link>
                     )}
                   </span>
-                  <Cell row={row} which="a" isReplay={isReplay} />
+                  <Cell row={row} which="a" showsOrigin={showsOrigin} />
                   <span className={styles['sign']} data-line={lineOf(shown)}>
                     <span role="img" aria-label={row.state}>
                       {SIGNS[row.state]}
                     </span>
                   </span>
-                  <Cell row={row} which="b" isReplay={isReplay} />
-                  <span className={styles['remark']}>{remarkOn(shown, first)}</span>
+                  <Cell row={row} which="b" showsOrigin={showsOrigin} />
+                  <span className={styles['remark']}>{remarkOn(shown, comparison)}</span>
                 </li>
               );
             })}

@@ -5,6 +5,7 @@ import { cardNameOf } from '../../base/document/invoked-calls.ts';
 import {
   callNameOf,
   fieldNameOf,
+  fromDifference,
   isDifference,
   valueOfSide,
   versionText,
@@ -92,7 +93,10 @@ export function fieldsOf(
   const differing = row.a?.operation === row.b?.operation ? row.fields : [];
   const all =
     differing.length > 0
-      ? differing.map((field) => ({ name: fieldNameOf(field.path), text: wholeText(field[which]) }))
+      ? differing.map((field) => ({
+          name: fieldNameOf(field.path),
+          text: fromDifference(wholeText(field.a), wholeText(field.b))[which],
+        }))
       : members.length > 0
         ? members.map(([name, member]) => ({ name, text: wholeText(member) }))
         : [
@@ -110,12 +114,27 @@ export function fieldsOf(
   return { fields, more: Math.max(members.length, all.length) - fields.length };
 }
 
-export function remarkOn({ at, row }: ShownRow, first: number | null): string {
+/** Whether the row is a later read of the two versions that are the first difference. */
+export function repeatsFirst(row: ComparedRow, { rows, first }: RunComparison): boolean {
+  const other = rows[first ?? -1];
+  const versionsOf = ({ a, b }: ComparedRow) =>
+    JSON.stringify([a?.name, a?.etag, b?.name, b?.etag]);
+  return (
+    other?.kind === 'read' &&
+    row.kind === 'read' &&
+    row !== other &&
+    versionsOf(row) === versionsOf(other)
+  );
+}
+
+export function remarkOn({ at, row }: ShownRow, comparison: RunComparison): string {
+  const { first } = comparison;
   if (at === first) return 'First difference';
+  if (repeatsFirst(row, comparison)) return 'The first one again';
   if (row.state === 'follows')
     return row.cause === first ? 'Follows from it' : 'Follows from another';
   if (row.state === 'differs') return 'Another difference';
   if (row.state === 'unknown') return 'Not known';
-  if (row.state === 'incidental') return 'Only names, ids or times differ';
+  if (row.state === 'incidental') return 'Only names or times';
   return row.a?.etag !== undefined && row.a.etag === row.b?.etag ? 'The same version' : '';
 }

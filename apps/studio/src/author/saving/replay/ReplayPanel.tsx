@@ -4,7 +4,7 @@ import { compareAddress, subjectOf } from '../../../base/address/addresses.ts';
 import { withBase } from '../../../base/address/base-path.ts';
 import { nowOf, useBackend } from '../../../base/backend/backend.ts';
 import { cutText } from '../../../base/run/compare/difference-text.ts';
-import type { ReplayedDraft } from '../../../base/run/compare/replayed-draft.ts';
+import { type ReplayedDraft, useKeptDraft } from '../../../base/run/compare/replayed-draft.ts';
 import { fieldValueText, knownFieldsOf, runLabelOf } from '../../../base/text/run-label.ts';
 import { timeText } from '../../../base/text/time-text.ts';
 import { Button } from '../../../base/ui/Button.tsx';
@@ -65,9 +65,11 @@ function Beginning({ rows }: { readonly rows: readonly ReplayRow[] }) {
 
 function DifferingRun({
   row: { run, replay },
+  draftTag,
   isChosen,
 }: {
   readonly row: ReplayRow;
+  readonly draftTag: string;
   readonly isChosen: boolean;
 }) {
   const { main, effects } = changesOf(replay);
@@ -102,7 +104,11 @@ function DifferingRun({
         )}
       </span>
       <time>{timeText(run.startedAt, nowOf(useBackend()))}</time>
-      <a href={withBase(compareAddress(run.invocation, 'draft'))} target="_blank" rel="noreferrer">
+      <a
+        href={withBase(compareAddress(run.invocation, 'draft', draftTag))}
+        target="_blank"
+        rel="noreferrer"
+      >
         Compare
       </a>
     </li>
@@ -135,7 +141,9 @@ interface ReplayPanelProps {
 }
 
 export function ReplayPanel({ draft, names }: ReplayPanelProps) {
-  const now = nowOf(useBackend());
+  const backend = useBackend();
+  const now = nowOf(backend);
+  const draftTag = useKeptDraft(backend.space, draft);
   const [count, setCount] = useState('50');
   const [isUnfolded, setUnfolded] = useState(false);
   const [chosen, setChosen] = useState<string>();
@@ -148,7 +156,21 @@ export function ReplayPanel({ draft, names }: ReplayPanelProps) {
   const failure = problem && (
     <Notice tone="warning">The last runs could not be replayed. {problem.detail}</Notice>
   );
-  if (newest === undefined || oldest === undefined) return failure;
+  const toggle = (isLoading || isCancelled) && (
+    <Button size="small" onPress={isLoading ? cancel : restart}>
+      {isLoading ? 'Cancel' : 'Replay all'}
+    </Button>
+  );
+  if (newest === undefined || oldest === undefined)
+    return (
+      failure ?? (
+        <div className={styles['legend']} role="status">
+          {isLoading && 'Looking for past runs to replay…'}
+          {isCancelled && 'No run has been replayed.'}
+          {toggle || 'No past run has called the changed code, so there is nothing to replay.'}
+        </div>
+      )
+    );
   const differing = rows.filter(({ replay }) => replay?.verdict === 'differs');
   const shown = differing.filter(
     ({ run }, at) => isUnfolded || at < SHOWN_AT_FIRST || run.invocation === chosen,
@@ -191,11 +213,7 @@ export function ReplayPanel({ draft, names }: ReplayPanelProps) {
           {subjects.length > 2 ? `${subjects.length} functions and DAGs` : subjects.join(' and ')},{' '}
           {timeText(oldest.startedAt, now)} to {timeText(newest.startedAt, now)}
         </small>
-        {isLoading || isCancelled ? (
-          <Button size="small" onPress={isLoading ? cancel : restart}>
-            {isLoading ? 'Cancel' : 'Replay all'}
-          </Button>
-        ) : (
+        {toggle || (
           <Select
             label="Runs to replay"
             isLabelHidden
@@ -218,6 +236,7 @@ export function ReplayPanel({ draft, names }: ReplayPanelProps) {
             <DifferingRun
               key={row.run.invocation}
               row={row}
+              draftTag={draftTag}
               isChosen={row.run.invocation === chosen}
             />
           ))}

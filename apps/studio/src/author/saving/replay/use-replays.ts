@@ -8,7 +8,7 @@ import { useState } from 'react';
 import { type Backend, useBackend } from '../../../base/backend/backend.ts';
 import { listNewestRuns } from '../../../base/backend/last-run.ts';
 import { useCancellable } from '../../../base/backend/use-cancellable.ts';
-import { keepReplayedDraft, type ReplayedDraft } from '../../../base/run/compare/replayed-draft.ts';
+import type { ReplayedDraft } from '../../../base/run/compare/replayed-draft.ts';
 import type { ReplayRow } from './replay-summary.ts';
 
 const BATCH_LENGTH = 10;
@@ -44,7 +44,6 @@ export function useReplays(draft: ReplayedDraft, names: readonly string[], count
   const request = useCancellable(`${count} ${names.join()}`, async (signal) => {
     const found = await findCallers(backend, names, count);
     if (!found.ok || signal.aborted) return found;
-    keepReplayedDraft(backend.space, draft);
     let known = found.value.map((run): ReplayRow => ({ run, replay: undefined }));
     setRows(known);
     for (let at = 0; at < known.length; at += BATCH_LENGTH) {

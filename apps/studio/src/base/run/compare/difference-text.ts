@@ -16,8 +16,22 @@ export const nameOfRow = ({ a, b }: ComparedRow): string => (a ?? b)?.name ?? ''
 export const callNameOf = ({ node, ...row }: ComparedRow): string =>
   node === '' ? nameOfRow({ node, ...row }) || 'the run' : cardNameOf(node);
 
-export function cutText(text: string, lengthMax = VALUE_LENGTH_MAX): string {
+const UUID = /([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}/gu;
+
+/** The first digits of a UUID are enough to tell it from others. */
+export function cutText(whole: string, lengthMax = VALUE_LENGTH_MAX): string {
+  const text = whole.replaceAll(UUID, '$1…');
   return text.length > lengthMax ? `${text.slice(0, lengthMax - 1).toWellFormed()}…` : text;
+}
+
+/** Two long texts begin shortly before their first difference, which a cut would otherwise hide. */
+export function fromDifference(a: string, b: string): { readonly a: string; readonly b: string } {
+  let equal = 0;
+  while (equal < a.length && a[equal] === b[equal]) equal += 1;
+  const from = equal - VALUE_LENGTH_MAX / 4;
+  if (a === b || from < VALUE_LENGTH_MAX / 4 || Math.max(a.length, b.length) <= VALUE_LENGTH_MAX)
+    return { a, b };
+  return { a: `…${a.slice(from).toWellFormed()}`, b: `…${b.slice(from).toWellFormed()}` };
 }
 
 /** A string without its quotes, and any other value as JSON. */
@@ -95,5 +109,8 @@ export function contrastOf(row: ComparedRow): {
   const [field] = fields;
   if (field === undefined || a?.operation !== b?.operation)
     return { field: '', a: whole(a), b: whole(b) };
-  return { field: fieldNameOf(field.path), a: wholeText(field.a), b: wholeText(field.b) };
+  return {
+    field: fieldNameOf(field.path),
+    ...fromDifference(wholeText(field.a), wholeText(field.b)),
+  };
 }
