@@ -33,7 +33,7 @@ interface PassCode {
   readonly identityOf: (name: string) => Pick<RunFact, 'version' | 'digest'>;
   /** Whether the word is in the code of this function, or in a DAG's fixed values and conditions. */
   readonly mentions: (name: string, word: string) => boolean;
-  /** What a failure of the run starts. */
+  /** The handler that a failure of the run starts. */
   readonly onFailure: Dag['onFailure'];
 }
 

@@ -26,7 +26,7 @@ export type Fetched = Of<'fetch.finished'>;
 export const textOfBody = (body: string | undefined): string | undefined =>
   body === undefined || jsonOrNothing(body) !== undefined ? body : JSON.stringify(body);
 
-/** What a request does to its service. The headers of an unsafe one are not judged. */
+/** The identity of a request: all that its service acts on. The headers of an unsafe one are not judged. */
 export const identityOf = (request: FetchRequest): string =>
   JSON.stringify([
     request.method,

@@ -64,7 +64,7 @@ function changesText(keys: readonly Key[], hasStarts: boolean): string {
   ].join(' and ');
 }
 
-/** What the session has to commit, and which of that no flush has made durable. */
+/** The changes that the session has to commit, and those of them that no flush has made durable. */
 export function changesOf({ request, attempt: { commits } }: Invocation, session: Session) {
   if (request.replay !== undefined) return replayedChangesOf(session);
   return {
