@@ -1,7 +1,7 @@
 /**
- * Takes the manual's pictures again: `node e2e/screenshots.ts [readme] [tutorial] [webhook]`, after the
- * studio is built. Each set has a server of its own over an empty folder, and every picture is of something
- * that really ran on it.
+ * Takes the manual's pictures again: `node e2e/screenshots.ts [readme] [tutorial] [webhook] [replay]`,
+ * after the studio is built. Each set has a server of its own over an empty folder, and every picture is of
+ * something that really ran on it.
  */
 import type { Browser, Page } from '@playwright/test';
 import { listExamples, putTrigger, unwrap } from '@stormglass/client';
@@ -160,10 +160,50 @@ async function takeWebhook(browser: Browser, baseURL: string): Promise<void> {
   await page.close();
 }
 
+const discountOf = (percent: string): string => `export default async (code, cloud) => {
+  const percent = ${percent};
+  return { percent, net: 50 * (100 - percent) };
+}`;
+
+/** A shop caps its discounts, and sees which past orders that would have changed. */
+async function takeReplay(browser: Browser, baseURL: string): Promise<void> {
+  const api = new ApiDriver(baseURL);
+  const stored = 'await cloud.get(`discount:${code}`)';
+  await api.putFunction('discount', discountOf(stored));
+  await api.putFunction(
+    'order',
+    `export default async (seat, price, cloud) => {
+  const total = Math.round(price.net * 1.19);
+  await cloud.put('order:' + seat, { total });
+  return { total };
+}`,
+  );
+  await api.putDag('checkout', {
+    nodes: ['discount', 'order'].map((id) => ({ id, function: id })),
+    edges: [{ from: 'discount', to: 'order', parameter: 'price' }],
+  });
+  await api.putKey('discount:EARLY', 10);
+  await api.putKey('discount:CLUB', 25);
+  for (let at = 0; at < 50; at += 1) {
+    const code = (at * at + 3 * at) % 11 > 6 ? 'CLUB' : 'EARLY';
+    await api.invokeDag('checkout', { discount: { code }, order: { seat: `C${101 + at}` } });
+  }
+  const page = await browser.newPage({ viewport: SIZE, reducedMotion: 'reduce', baseURL });
+  const studio = new StudioDriver(page);
+  await studio.openDag('checkout');
+  await studio.openFunction('discount');
+  await studio.typeSource(discountOf(`Math.min(20, ${stored})`));
+  await studio.pressPublishFunction();
+  await page.getByRole('heading', { name: 'end differently' }).waitFor({ timeout: 120_000 });
+  await takeInBothSchemes(page, 'replay');
+  await page.close();
+}
+
 const sets = new Map([
   ['readme', takeReadme],
   ['tutorial', takeTutorial],
   ['webhook', takeWebhook],
+  ['replay', takeReplay],
 ]);
 
 async function main(names: readonly string[]): Promise<void> {
