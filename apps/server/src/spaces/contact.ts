@@ -3,7 +3,7 @@ import type { Problem } from '@stormglass/contract';
 import type { RunRecord } from '@stormglass/control';
 
 /** The limits on what a space stores. The others pass by themselves, or need no owner. */
-const STORAGE_LIMITS: ReadonlySet<string | undefined> = new Set([
+const STORAGE_LIMITS: ReadonlySet<unknown> = new Set([
   'functions',
   'dags',
   'keys',
@@ -14,7 +14,7 @@ const STORAGE_LIMITS: ReadonlySet<string | undefined> = new Set([
 ]);
 
 export const withContact = (problem: Problem, name: string): Problem =>
-  STORAGE_LIMITS.has(problem.limit)
+  STORAGE_LIMITS.has(problem['limit'])
     ? { ...problem, detail: `${problem.detail} If you need them all, ask ${name}.` }
     : problem;
 

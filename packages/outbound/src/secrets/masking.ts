@@ -23,7 +23,6 @@ import {
   maskCredentials,
   type Masked,
   maskFailure,
-  maskSealed,
   mayHaveCredential,
   PLACEHOLDER_TAG_LENGTH,
   replaceCredential,
