@@ -118,6 +118,13 @@ export default defineConfig({
         'no-restricted-properties': ['error', ...ambientProperties],
       },
     },
+    {
+      // `Date` is the calendar here. The rules in tools/tidy/purity.ts refuse the uses that read the clock.
+      files: ['packages/core/src/text/iso-time.ts'],
+      rules: {
+        'no-restricted-globals': ['error', ...ambientWorld.filter(({ name }) => name !== 'Date')],
+      },
+    },
     { files: ['packages/core/src/**'], rules: { 'oxc/no-async-await': 'error' } },
     {
       files: impurePaths,

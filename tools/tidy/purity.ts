@@ -16,6 +16,7 @@ const waysAround: readonly (readonly [what: string, pattern: RegExp])[] = [
   ['makes code from text', /\beval\b|\bFunction\s*\(/u],
   ['takes Math as a value', /\bMath\b(?!\.[a-z])/u],
   ['asks for the language of the machine', /\.(?:localeCompare|toLocale\w*)\b/u],
+  ['reads the clock', /(?<!new )\bDate\b(?!\.(?:parse|UTC)\()|new Date\b(?!\([^)])/u],
   ['switches the linter off', /(?:ox|es)lint-disable/u],
 ];
 

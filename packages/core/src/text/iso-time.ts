@@ -1,5 +1,4 @@
 /** Parses and formats ISO 8601 times. */
-/* oxlint-disable no-restricted-globals -- given an argument, `Date` reads no clock */
 const DAY = String.raw`(\d{4})-(\d\d)-(\d\d)`;
 const TIME = String.raw`T(\d\d):([0-5]\d)(?::([0-5]\d)(?:\.(\d+))?)?`;
 const ZONE = String.raw`Z|([+-])([01]\d|2[0-3])(?::?([0-5]\d))?`;
