@@ -51,8 +51,8 @@ test('every page has the same sections and theme switch', async ({ page }) => {
     await page.getByRole('article').getByRole('link', { name: 'Named tokens' }).first().click();
     await expect(page).toHaveURL('/manual/operating/access#named-tokens');
     await expect(page.getByRole('heading', { name: 'Named tokens' })).toBeInViewport();
-    await page.goto('/manual/internals/commits#validation');
-    await expect(page.getByRole('heading', { name: 'Validation' })).toBeInViewport();
+    await page.goto('/manual/guides/waits#checkpoints');
+    await expect(page.getByRole('heading', { name: 'Checkpoints' })).toBeInViewport();
     const contents = page.getByRole('navigation', { name: 'Manual' });
     await contents.getByText('Start', { exact: true }).click();
     await contents.getByRole('link', { name: 'Tutorial' }).click();

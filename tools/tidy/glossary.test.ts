@@ -3,7 +3,7 @@ import { glossaryProblems, glossaryTerms, wordsOf } from './glossary.ts';
 import { fileText, isCode, isTest, repositoryFiles } from './repository.ts';
 
 test('the glossary names identifiers that exist', () => {
-  const terms = glossaryTerms(fileText('docs/reference/glossary.md'));
+  const terms = glossaryTerms(fileText('docs/internals/glossary.md'));
   const identifiers = terms.flatMap((term) => term.identifiers);
   const words = new Set<string>();
   for (const file of repositoryFiles()) {

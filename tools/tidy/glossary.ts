@@ -1,4 +1,4 @@
-// docs/reference/glossary.md against the code: an identifier in the glossary exists, and a term that is only
+// docs/internals/glossary.md against the code: an identifier in the glossary exists, and a term that is only
 // reserved moves up as soon as the code uses it.
 import { parseSync, Visitor } from 'oxc-parser';
 

@@ -10,20 +10,31 @@ const pages = new Map(
 const problemsOf = (path: string, text: string) =>
   referenceProblems({ path, text }, { exists, pages });
 
+/** The pages to which an index has no link. `link` finds the link to a page in that page's path. */
+const unlistedPages = (index: string, link: RegExp): string[] =>
+  [...pages.keys()]
+    .flatMap((path) => link.exec(path) ?? [])
+    .filter((name) => !fileText(index).includes(`(${name})`));
+
 test('every reference has a target', () => {
   // The tests in this folder make up files on purpose.
   const files = repositoryFiles().filter(({ path }) => !/^tools\/tidy\/.*\.test\.ts$/u.test(path));
   expect(files.flatMap(({ path, text }) => problemsOf(path, text))).toEqual([]);
 });
 
-test('the README links to the manual, that to its index, and that to every page under docs', () => {
+test('the README links to the manual, that to its index, and that to every page of the manual', () => {
   expect(fileText('README.md')).toContain('(docs/README.md)');
   expect(fileText('docs/README.md')).toContain('(tasks.md)');
-  const manual = [...pages.keys()].flatMap(
-    (path) => /(?<=^docs\/)(?:[^/]+\/)?[^/]+$/u.exec(path) ?? [],
-  );
-  const unlisted = manual.filter((name) => !fileText('docs/tasks.md').includes(`(${name})`));
-  expect(unlisted).toEqual(['README.md', 'tasks.md']);
+  expect(unlistedPages('docs/tasks.md', /(?<=^docs\/)(?!internals\/).*/u)).toEqual([
+    'README.md',
+    'tasks.md',
+  ]);
+});
+
+test('the pages for contributors have an index of their own', () => {
+  const index = 'docs/internals/README.md';
+  expect(fileText('CONTRIBUTING.md')).toContain(`(${index})`);
+  expect(unlistedPages(index, /(?<=^docs\/internals\/)[^/]+$/u)).toEqual(['README.md']);
 });
 
 test.each([

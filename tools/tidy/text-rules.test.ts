@@ -46,7 +46,7 @@ test('exports are named, and zod is imported as a namespace', () => {
   expect(statementProblems('a.ts', allowed.join('\n'))).toEqual([]);
 });
 
-test('decision records are numbered without a hole and have the four parts', () => {
+test('decision records have numbers of their own and the four parts', () => {
   const records = repositoryFiles().filter(
     ({ path }) => path.startsWith('docs/internals/adr/') && path !== 'docs/internals/adr/README.md',
   );
@@ -87,7 +87,7 @@ test('names that say nothing and names in the wrong case are found', () => {
   }
 });
 
-test('a hole in the numbers, a wrong title and a missing part are found', () => {
+test('a repeated number, a wrong title and a missing part are found', () => {
   const body = ['Context', 'Decision', 'Consequences', 'What would change our mind']
     .map((heading) => `\n## ${heading}\n`)
     .join('');
@@ -95,11 +95,12 @@ test('a hole in the numbers, a wrong title and a missing part are found', () => 
     [],
   );
   const records = [
-    { path: 'docs/internals/adr/0002-b.md', text: '# 2. B\n\n## Context\n\n## Decision\n' },
+    { path: 'docs/internals/adr/0002-a.md', text: `# 2. A\n${body}` },
+    { path: 'docs/internals/adr/0002-b.md', text: '# 3. B\n\n## Context\n\n## Decision\n' },
   ];
   expect(adrProblems(records)).toEqual([
-    'docs/internals/adr/0002-b.md: the next number is 0001',
-    "docs/internals/adr/0002-b.md: the title is '# 1. …'",
+    'docs/internals/adr/0002-b.md: another record has the number 2',
+    "docs/internals/adr/0002-b.md: the title is '# 2. …'",
     "docs/internals/adr/0002-b.md: no heading 'Consequences'",
     "docs/internals/adr/0002-b.md: no heading 'What would change our mind'",
   ]);

@@ -79,17 +79,17 @@ export function nameProblems(path: string): string[] {
   return [`${path}: file names are kebab-case (components PascalCase, hooks useSomething)`];
 }
 
-/** The numbers of the decision records run from 1 without a hole, and each title repeats its number. */
+/** Each decision record has a number of its own, which its title repeats, and the four parts. */
 export function adrProblems(
   records: readonly { readonly path: string; readonly text: string }[],
 ): string[] {
   const problems: string[] = [];
-  for (const [index, { path, text }] of records.entries()) {
-    const expected = String(index + 1).padStart(4, '0');
-    const file = path.slice(path.lastIndexOf('/') + 1);
-    if (!file.startsWith(`${expected}-`)) problems.push(`${path}: the next number is ${expected}`);
-    if (!text.startsWith(`# ${index + 1}. `))
-      problems.push(`${path}: the title is '# ${index + 1}. …'`);
+  const numbers = new Set<number>();
+  for (const { path, text } of records) {
+    const number = Number(/\/(\d{4})-[^/]+$/u.exec(path)?.[1]);
+    if (numbers.has(number)) problems.push(`${path}: another record has the number ${number}`);
+    numbers.add(number);
+    if (!text.startsWith(`# ${number}. `)) problems.push(`${path}: the title is '# ${number}. …'`);
     for (const heading of ['Context', 'Decision', 'Consequences', 'What would change our mind']) {
       if (!text.includes(`\n## ${heading}\n`)) problems.push(`${path}: no heading '${heading}'`);
     }

@@ -17,7 +17,7 @@ import { patchedRefusal } from './patches.mjs';
 /**
  * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
  * @typedef {import('./own-code.mjs').Meaning} Meaning
- * @typedef {object} Project the field of a function's PUT (docs/reference/packages.md#projects)
+ * @typedef {object} Project the field of a function's PUT (docs/guides/packages.md#projects)
  * @property {Record<string, Record<string, string>> | undefined} [aliases]
  * @property {Record<string, string> | undefined} [refused]
  * @property {string[] | undefined} [modules]

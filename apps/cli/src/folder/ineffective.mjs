@@ -1,5 +1,5 @@
 // The declarations of a folder that can never take effect, and that no server sees
-// (docs/reference/deploying.md#ineffective-declarations).
+// (docs/guides/deploying.md#ineffective-declarations).
 import { refused } from '../base/command-failure.mjs';
 
 /**

@@ -63,7 +63,7 @@ export type DagDetail = z.infer<typeof dagDetail>;
 
 /** The answer to a PUT. */
 export const savedDag = dagDetail.extend({
-  /** A line for each place where the DAG may not do what was drawn (docs/reference/flows.md#warnings). */
+  /** A line for each place where the DAG may not do what was drawn (docs/guides/flows.md#warnings). */
   warning: z.string().optional(),
 });
 export type SavedDag = z.infer<typeof savedDag>;

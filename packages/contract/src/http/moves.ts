@@ -1,5 +1,5 @@
 /**
- * Moving waiting runs to the newest versions (docs/reference/changing-a-service.md).
+ * Moving waiting runs to the newest versions (docs/guides/changing-a-service.md).
  */
 import * as z from 'zod';
 

@@ -1,6 +1,6 @@
 /**
  * A function's `project`: how the folder that it comes from resolves its imports
- * (docs/reference/packages.md#projects).
+ * (docs/guides/packages.md#projects).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * The body of `GET /api/v1/projects` (docs/reference/deploying.md#projects).
+ * The body of `GET /api/v1/projects` (docs/guides/deploying.md#projects).
  */
 import * as z from 'zod';
 

@@ -1,5 +1,5 @@
 /**
- * Fits a retry or a move to a DAG whose nodes have changed (docs/reference/waits.md#a-retry-after-a-change).
+ * Fits a retry or a move to a DAG whose nodes have changed (docs/guides/waits.md#a-retry-after-a-change).
  * A node that has committed or sent a request keeps its outcomes and idempotency keys under its new path, and
  * is never called again by accident.
  */

@@ -1,5 +1,5 @@
 /**
- * The declarations that can never take effect (docs/reference/deploying.md#ineffective-declarations). Every
+ * The declarations that can never take effect (docs/guides/deploying.md#ineffective-declarations). Every
  * way of saving refuses them. Do not list a declaration here if it might take effect in
  * some case.
  */

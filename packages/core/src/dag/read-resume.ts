@@ -1,6 +1,6 @@
 /**
  * The one rule for the value that resumes a wait, wherever it comes from
- * (docs/reference/waits.md#waits-without-answer). A wait is answered only once, so a value that its
+ * (docs/guides/waits.md#waits-without-answer). A wait is answered only once, so a value that its
  * conditions would misread is refused.
  */
 import { fail, type Result, succeed } from '../base/failure.ts';

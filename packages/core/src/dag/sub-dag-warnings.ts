@@ -1,6 +1,6 @@
 /**
  * Finds sub-DAG nodes with surprising behavior: the node's timeout does not count the sub-DAG's waits, or the
- * shape of its result varies between runs (docs/reference/flows.md#warnings).
+ * shape of its result varies between runs (docs/guides/flows.md#warnings).
  */
 import type { DagName } from '../base/ids.ts';
 import { isErrorEdge } from './condition.ts';

@@ -1,6 +1,6 @@
 /**
  * Reads a path into a value, such as `order.items[0].sku` or `headers["x-user"]`. It serves the `key` of a
- * limit, `idempotencyKey`, `eachKey` and the fields of an index (docs/reference/deploying.md#paths).
+ * limit, `idempotencyKey`, `eachKey` and the fields of an index (docs/guides/deploying.md#paths).
  */
 
 /** @param outer the name of the member that contains `holder` */

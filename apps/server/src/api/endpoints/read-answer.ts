@@ -1,5 +1,5 @@
 /**
- * Reads the body of a `POST` to a wait's link as a value (docs/reference/waits.md#waits-without-answer).
+ * Reads the body of a `POST` to a wait's link as a value (docs/guides/waits.md#waits-without-answer).
  */
 import { isRecord } from '@stormglass/control';
 import {

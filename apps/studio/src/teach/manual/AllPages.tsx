@@ -2,8 +2,8 @@
 import { useEffect, useRef } from 'react';
 import { Link } from 'wouter';
 import { manualAddress } from '../../base/address/addresses.ts';
-import { type Folder, type ListedPage, pagesMatching } from './folders.ts';
-import { folders, pageTexts } from './manual-files.ts';
+import type { Folder, ListedPage } from './folders.ts';
+import { folders } from './manual-files.ts';
 import styles from './Manual.module.css';
 
 /** The list's place in the address. No file has this name. */
@@ -46,8 +46,6 @@ export function AllPages() {
           <Titles listed={pages} />
         </section>
       ))}
-      <h3>Decision records</h3>
-      <Titles listed={pagesMatching(pageTexts, /^internals\/adr\/\d/u)} />
     </article>
   );
 }

@@ -27,7 +27,7 @@ export interface Folder {
 const FOLDER_LINE = /^(?<title>\w+)\. (?<reader>[^:]+):/u;
 
 /** The pages whose names match, by their first headings. */
-export const pagesMatching = (texts: ReadonlyMap<string, string>, pattern: RegExp): ListedPage[] =>
+const pagesMatching = (texts: ReadonlyMap<string, string>, pattern: RegExp): ListedPage[] =>
   [...texts]
     .filter(([file]) => pattern.test(pageOfFile(file)))
     .map(([file, text]) => ({

@@ -9,6 +9,7 @@ export const pageTexts = byPath(
   import.meta.glob<string>(
     [
       '../../../../../docs/**/*.md',
+      '!../../../../../docs/internals/**',
       '../../../../../packages/client/README.md',
       '../../../../../SECURITY.md',
     ],

@@ -57,7 +57,7 @@ It writes a key. Beyond a limit it throws \`too-many-runs\`.
     'reference/glossary':
       '# Glossary\n| Term | Meaning |\n|---|---|\n| cargo hold, paint pot | a container |\n## Other words\n| You may say | Here |\n|---|---|\n| email, air post | mail |',
     'reference/errors': `# Errors\n## too-many-runs\nWait for [a tugboat](/${fileOfPage('ships')}#deploys).`,
-    'internals/adr/0001-keys': '# 1. Keys\n## Mail\nWhy.',
+    'results/keys': '# Keys\n## Mail\nWhy.',
   };
   const manual = new ManualSearch(
     new Map(Object.entries(pages).map(([page, text]) => [fileOfPage(page), text])),
@@ -74,7 +74,7 @@ It writes a key. Beyond a limit it throws \`too-many-runs\`.
     ['a question', 'How do I roll back?', 'ships#deploys'],
     ['another form of a word', 'deployment', 'ships#deploys'],
     ['a task before a mention', 'staging apart', 'ships#harbours'],
-    ['a synonym, and use before design', 'email', 'names#mail'],
+    ['a synonym, and use before results', 'email', 'names#mail'],
     ['a synonym of two words', 'air post', 'names#mail'],
     ['a definition', 'what is a cargo hold', 'reference/glossary'],
     ['swapped letters', 'peir', 'ships#harbours'],

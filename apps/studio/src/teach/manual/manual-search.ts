@@ -22,11 +22,10 @@ const WEAKEST = 0.2;
 /** Pasted text is cut here, so that a search stays quick. */
 const WORDS_MAX = 24;
 const BOOST = { heading: 2, tasks: 2, linkTexts: 1, names: 0.7, pageTitle: 0.7, text: 1 };
-/** By folder, the worth of its sections. Most readers build a service, and few change Stormglass. */
+/** By folder, the worth of its sections. Most readers build a service. */
 const FOLDER_BOOST = new Map([
   ['guides', 1.1],
   ['results', 0.8],
-  ['internals', 0.6],
 ]);
 /** The share that a section gets of its page's score, since a question may have words of several sections. */
 const PAGE_SHARE = 0.3;

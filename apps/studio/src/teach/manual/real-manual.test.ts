@@ -18,12 +18,12 @@ const htmlOfPage = new Map(
 const exists = (page: string, hash: string): boolean =>
   htmlOfPage.get(page)?.includes(hash === '' ? '<h1' : ` id="${hash.slice(1)}"`) ?? false;
 
-test('the eight folders have every page once', () => {
+test('the seven folders have every page once', () => {
   expect(folders.map(({ name }) => name).join(' ')).toBe(
-    'start guides studio operating teaching reference results internals',
+    'start guides studio operating teaching reference results',
   );
   const listed = folders.flatMap(({ pages }) => pages.map(({ page }) => page));
-  const all = [...htmlOfPage.keys()].filter((page) => !/^(?:README|tasks)$|\/adr\/\d/u.test(page));
+  const all = [...htmlOfPage.keys()].filter((page) => !/^(?:README|tasks)$/u.test(page));
   expect(listed.toSorted()).toEqual(all.toSorted());
 });
 
@@ -32,7 +32,7 @@ test('every link into the manual has its heading, and every picture its file', (
     ...[...html.matchAll(/href="\/manual\/([^"#]*)([^"]*)"/gu)]
       .filter(([, page = '', hash = '']) => !exists(page, hash))
       .map(([link]) => `${from}: ${link}`),
-    ...[...html.matchAll(/title="docs\/[^"]* in the repository"/gu)]
+    ...[...html.matchAll(/title="docs\/(?!internals\/)[^"]* in the repository"/gu)]
       .filter(([title]) => /\.(?:md|png|svg) /u.test(title))
       .map(([title]) => `${from}: ${title}`),
   ]);

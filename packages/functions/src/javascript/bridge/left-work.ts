@@ -1,6 +1,6 @@
 /**
  * Knows what a call has begun since its function returned
- * (docs/reference/functions.md#work-that-is-not-awaited).
+ * (docs/guides/functions.md#work-that-is-not-awaited).
  *
  * The bridge hears of a return one microtask late, when other code may already have continued. So whether
  * something came after the return is also decided one microtask late, which keeps the true order.

@@ -1,6 +1,6 @@
 /**
  * Decides how a call ends whose function has returned, from the work that it has left
- * (docs/reference/functions.md#work-that-is-not-awaited).
+ * (docs/guides/functions.md#work-that-is-not-awaited).
  */
 import type { FunctionDefinition } from '@stormglass/core';
 import type { Outcome } from '@stormglass/runtime';

@@ -1,6 +1,6 @@
 /**
  * Decides which of a source's functions is called, and how: the first of the module forms that fits
- * (docs/reference/functions.md#module-forms). The forms that need an adapter are in `platform-entry.ts`.
+ * (docs/guides/functions.md#module-forms). The forms that need an adapter are in `platform-entry.ts`.
  */
 import { fail, type FunctionDefinition, isAdapted, type Result, succeed } from '@stormglass/core';
 import type { AnyNode, Function as FunctionNode, Node, Pattern } from 'acorn';
