@@ -54,22 +54,33 @@ export const isPasswordName = (name: string): boolean =>
 
 const STEMS = [
   'pass|pwd|secret|token|auth|cookie|credential|jwt|mnemonic|otp|cv[vc]|bearer|signature',
-  '(?:pin|pw|sid)(?:(?![a-z])|conf|hash|value)',
-  `(?:${KINDS_OF_KEY}|${KINDS_OF_CODE})[-_ .]?(?:key|code)|session[-_ .]?id`,
+  // The events of reads have `"source":"pin"`. A match would have the whole of each such event searched.
+  '(?:pin(?!(?<="source":"pin)"[,}])|pw|sid)(?:(?![a-z])|conf|hash|value)',
+  `(?:key|code)(?<=(?:${KINDS_OF_KEY}|${KINDS_OF_CODE})[-_ .]?(?:key|code))|session[-_ .]?id`,
   String.raw`x-[\w-]{0,40}(?:key|session)|[?&](?:key|sig|session)`,
 ].join('|');
-const END_OF_NAME = `["'=:>]`;
+const NAME_WITH_END = new RegExp(String.raw`(?:${STEMS})[^"'=:>\n]{0,64}["'=:>]`, 'iu');
+const END_OF_NAME = /["'=:>]/gu;
+/** More than the length of any match of {@link NAME_WITH_END}. */
+const NAME_REACH = 128;
+const WINDOW_LENGTH = 4_096;
 
-/** It looks back from each end of a name, and so passes quickly over a long value such as a file. */
-const HINT = new RegExp(
-  `${END_OF_NAME}(?:${[
-    String.raw`(?<=(?:${STEMS})[^"'=:>\n]{0,64}?.)`,
-    String.raw`(?<=headers\\{0,63}")\s?:[^}]{0,8192}?(?:key|session)`,
-    String.raw`//[^\s/@"]{1,200}@`,
-  ].join('|')})`,
-  'iu',
-);
+/** Searches only near the characters that can end a name, and so skips a long value such as a file. */
+function hasStem(text: string): boolean {
+  for (END_OF_NAME.lastIndex = 0; END_OF_NAME.test(text); END_OF_NAME.lastIndex += WINDOW_LENGTH) {
+    const end = END_OF_NAME.lastIndex;
+    if (NAME_WITH_END.test(text.slice(Math.max(0, end - NAME_REACH), end + WINDOW_LENGTH)))
+      return true;
+  }
+  return false;
+}
+
+const OTHER_HINTS = [
+  /headers\\{0,63}"\s?:[^}]{0,8192}?(?:key|session)/iu,
+  /:\/\/[^\s/@"]{1,200}@/u,
+  /bearer /iu,
+];
 
 /** A quick test, which is true for every text that has a credential, and for few others. */
 export const hasCredentialName = (text: string): boolean =>
-  HINT.test(text) || /bearer /iu.test(text);
+  hasStem(text) || OTHER_HINTS.some((hint) => hint.test(text));

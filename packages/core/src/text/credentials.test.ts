@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { maskCredentials, replaceCredentials, replaceSealed, sealedMarkOf } from './credentials.ts';
+import {
+  maskCredentials,
+  mayHaveCredential,
+  replaceCredentials,
+  replaceSealed,
+  sealedMarkOf,
+} from './credentials.ts';
 
 const quoted = (text: string): string => JSON.stringify({ body: text });
 
@@ -49,4 +55,15 @@ test('a number is masked as a string, and is a number again when it is unsealed'
 test('the id of a node is no name of a credential', () => {
   const text = '{"resetPassword":{"user":"ann","password":"a"}}';
   expect(maskCredentials(text, { isByNode: true })).toBe(text.replace('"a"', '"[masked]"'));
+});
+
+test('a name is found wherever it stands in a long text', () => {
+  for (let length = 4_000; length < 4_200; length += 1)
+    for (const filler of ['a', ':'])
+      expect(maskCredentials(`{"a":"${filler.repeat(length)}","pin":1234}`)).toContain('[masked]');
+});
+
+test('the source of a pinned read is not suspected of being a credential', () => {
+  const texts = ['[{"source":"pin","key":"a"}]', '{"source":"pin=1234"}', '["pin","1234"]'];
+  expect(texts.map(mayHaveCredential)).toEqual([false, true, true]);
 });
