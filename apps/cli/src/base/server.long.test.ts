@@ -16,13 +16,14 @@ test('a connection that breaks is told apart from a server that is not there', a
 test('a request after a refused file does not wait behind the bytes that a proxy left unread', async () => {
   const written = Promise.withResolvers();
   const sockets = new Set();
-  const proxy = createServer(async (request, response) => {
+  const answer = async (request, response) => {
     sockets.add(request.socket);
     if (request.method === 'GET') return response.end('{}');
     await Promise.all([once(request, 'readable'), written.promise]);
     request.read(1);
     return response.writeHead(413).end('<h1>Too large</h1>');
-  });
+  };
+  const proxy = createServer((request, response) => void answer(request, response));
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   const server = new Server({ url: `http://127.0.0.1:${proxy.address().port}` }, {});
   async function* file() {
