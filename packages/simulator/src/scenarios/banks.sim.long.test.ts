@@ -8,6 +8,17 @@ import { withNeedsOf } from '../workload/with-services.ts';
 import { seededRandom } from '../world/seeded-random.ts';
 
 const BANKS = 12;
+/** Drawn banks rarely have two such runs at the same time. */
+const PAYERS = {
+  do: 'bank',
+  name: 'payers',
+  closesAfterMs: 300,
+  runs: Array.from({ length: 4 }, () => ({
+    manner: 'pays and cannot write',
+    afterMs: 0,
+    workMs: 60,
+  })),
+};
 
 test.each<[string, Partial<Scenario>]>([
   ['one server', { hasServices: true, sharesMachine: true }],
@@ -24,7 +35,7 @@ test.each<[string, Partial<Scenario>]>([
         storages: ['s1', 's2', 's3', 's4'],
         clients: Array.from({ length: BANKS }, (_unused, at) => [
           { do: 'wait', durationMs: at * 50 },
-          drawBank(random, `bank${at}`),
+          at === 0 ? PAYERS : drawBank(random, `bank${at}`),
         ]),
       });
       const { violations, met } = await runSchedule({ seed, scenario }, { isStrict: seed === '1' });
