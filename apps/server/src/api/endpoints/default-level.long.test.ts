@@ -173,27 +173,123 @@ test.each([
   ['a range', "cloud.count({ prefix: 'away:' })"],
 ])('a write after polling does not rest on %s that has changed meanwhile', async (_, read) => {
   const app = await start();
+  const act = (call: string) => `if (!isAlone) await ${call}{ values: { 'away:ann': true } });`;
   const leaveBy = (name: string, look: string) => `async (cloud) => {
     await cloud.commit();
     let isAlone = await ${read};
-    while (!(await cloud.get('go'))) { await fetch('SERVICE/${name}'); await cloud.sleep(5); }
+    await cloud.get('go');
+    await fetch('SERVICE/${name}');
+    while (!(await cloud.get('go'))) await cloud.sleep(5);
     ${look}
     if (!isAlone) await cloud.put('away:ann', true);
   }`;
   await app.define('leave', leaveBy('leave', ''));
+  await app.define('invoke', leaveBy('invoke', `${act("cloud.invoke('set', ")} isAlone = true;`));
+  await app.define('start', leaveBy('start', `${act("cloud.start('set', ")} isAlone = true;`));
+  await app.define(
+    'post',
+    leaveBy('post', "if (!isAlone) await fetch('SERVICE/left', { method: 'POST' }); return;"),
+  );
   await app.define(
     'lookAgain',
     leaveBy('look', `isAlone = await ${read}; await cloud.put('looked', 1);`),
   );
   const [leaving, looking] = [app.run('leave'), app.run('lookAgain')];
-  await vi.waitFor(() => expect(app.paths).toEqual(new Set(['/leave', '/look'])), {
-    timeout: 20_000,
-  });
+  const others = ['invoke', 'start', 'post'].map((name) => app.run(name));
+  await vi.waitFor(() => expect(app.paths.size).toBe(5), { timeout: 20_000 });
   await app.set({ 'away:ben': true });
   await app.set({ go: true });
-  expect(await leaving).toMatchObject({ detail: expect.stringContaining('read a key again') });
+  expect(await leaving).toMatchObject({ detail: expect.stringContaining('cloud.commit() after') });
+  for (const other of others) expect(await other).toMatchObject({ type: 'stream-broken' });
+  expect(app.paths).not.toContain('/left');
   expect(await looking).toMatchObject({ attempts: 1 });
   expect([await app.valueOf('away:ann'), await app.valueOf('looked')]).toEqual([undefined, 1]);
+});
+
+test.each([
+  ['after a pause', "await cloud.sleep(5); await cloud.get('n');"],
+  ['in a loop', "for (let at = 0; at < 20; at += 1) await cloud.get('n');"],
+])('an increment after a commit counts although it reads its key again %s', async (_, reread) => {
+  const app = await start();
+  await app.define(
+    'add',
+    `async (cloud) => { await cloud.commit(); const n = (await cloud.get('n')) ?? 0; ${reread} await cloud.put('n', n + 1); }`,
+  );
+  await many(8, () => app.run('add'));
+  expect(await app.valueOf('n')).toBe(8);
+});
+
+test('a run that cannot restart does not store a sum of two versions of a price', async () => {
+  const app = await start();
+  await app.define(
+    'sum',
+    `async (cloud) => {
+      await cloud.commit();
+      const prices = [];
+      while (new Set(prices).size < 2) { prices.push(await cloud.get('price')); await fetch('SERVICE/'); }
+      await cloud.put('total', prices.reduce((a, b) => a + b));
+    }`,
+  );
+  await app.set({ price: 1 });
+  const summing = app.run('sum');
+  await vi.waitFor(() => expect(app.received).not.toEqual([]), { timeout: 20_000 });
+  await app.set({ price: 2 });
+  expect(await summing).toMatchObject({ type: 'stream-broken' });
+  expect(await app.valueOf('total')).toBeUndefined();
+});
+
+test('a stream whose write is not visible in its source loses no update', async () => {
+  const app = await start();
+  const code = `async function* (cloud) {
+    const store = cloud;
+    const n = await store.get('n');
+    yield n;
+    await fetch('SERVICE/held');
+    await store.update('n', () => n + 1);
+  }`;
+  const base = await app.serve('add', code, { stream: true });
+  await app.set({ n: 1 });
+  const response = await fetch(`${base}/add`);
+  await app.whenHeld();
+  await app.set({ n: 10 });
+  app.release();
+  expect(await response.text()).toContain('event: error');
+  expect(await app.valueOf('n')).toBe(10);
+});
+
+test('a run that has lost a free slot lets go of its lock while it waits for the slot again', async () => {
+  const app = await start();
+  await app.define(
+    'take',
+    `async (cloud) => {
+      if (!(await cloud.get('slot'))) await fetch('SERVICE/held');
+      else await fetch('SERVICE/waiting');
+      while (await cloud.get('slot')) await cloud.sleep(5);
+      await cloud.put('slot', 'taken');
+    }`,
+  );
+  const taking = app.run('take');
+  await app.whenHeld();
+  await app.set({ slot: 'other' });
+  app.release();
+  await vi.waitFor(() => expect(app.paths).toContain('/waiting'), { timeout: 20_000 });
+  await app.put('/keys/slot', { value: false });
+  expect(await taking).toMatchObject({ attempts: 3 });
+  expect(await app.valueOf('slot')).toBe('taken');
+});
+
+test('a run that polls a key which its request has locked is told to commit first', async () => {
+  const app = await start();
+  await app.define(
+    'job',
+    `async (cloud) => {
+      await cloud.get('job');
+      await fetch('SERVICE/', { method: 'POST' });
+      while (!(await cloud.get('job'))) await cloud.sleep(5);
+    }`,
+    { timeoutMs: 2_000 },
+  );
+  expect((await app.run('job')).detail).toContain('Call cloud.commit() before the loop');
 });
 
 test('each chunk of a stream that writes nothing sees the latest commit', async () => {

@@ -209,6 +209,8 @@ export interface Call extends CallId {
    * The call's repeated reads at `serializable`, when it last had them checked, and their keys since then.
    */
   rereads?: { count: number; askedUs: number; readonly keys: Set<Key> };
+  /** How often the call has slept and then read a key again, since it last did anything else. */
+  idle?: { readonly rounds: number; readonly hasSlept: boolean } | undefined;
   /** The texts of the call's queries at `serializable`, to notice one that is repeated. */
   queries?: Set<string>;
   /** Created at the first flush. */

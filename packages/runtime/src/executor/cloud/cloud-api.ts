@@ -57,10 +57,10 @@ import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
 import {
   isQuery,
-  isRepeated,
   keysReadBy,
   mustTakeTurn,
   noteEarlyReads,
+  pollingKindOf,
   takeTurn,
   withLocks,
 } from './in-turn.ts';
@@ -75,7 +75,7 @@ import { qualifyRequest } from '../attempt/space-requests.ts';
 import { CallQueries, type QueryRequest } from './call-queries.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import { hideExpired } from '../../time/hide-expired.ts';
-import { isReread, rereadVersions } from './rereads.ts';
+import { beginsToWait, isReread, rereadVersions } from './rereads.ts';
 import { ReplayedCalls, type ReplayedCallsOptions } from './replayed-calls.ts';
 
 /** Longer than any function may run, and within the range of a timer. */
@@ -206,10 +206,12 @@ export class CloudApi {
 
   #watchPolling(call: Call, request: CloudRequest): void {
     const { ports, outbound } = this.#options;
+    const kind = pollingKindOf(call, request);
+    if (beginsToWait(call, kind)) outbound.reportWaiting(call);
     if (request.type === 'sleep' || request.type === 'fetch' || request.type === 'recv') {
       const pause = (): void => call.transactions?.beforePause();
       if (call.inTurn !== undefined) call.inTurn.afterSteps(pause);
-    } else if (call.local.lockedKeys === undefined && isRepeated(call, request)) {
+    } else if (call.local.lockedKeys === undefined && kind === 'reread') {
       const keys = isQuery(request) ? undefined : keysReadBy(request);
       const versions = rereadVersions(call, keys, ports.clock.nowUs());
       if (versions !== undefined) outbound.reportRereads(call, versions);

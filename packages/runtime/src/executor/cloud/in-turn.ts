@@ -13,7 +13,7 @@ import type { OutboundCalls } from './outbound-calls.ts';
 import type { QueryRequest } from './call-queries.ts';
 import { listensFromStart } from './call-stream.ts';
 import { ReadTransactions } from './read-transactions.ts';
-import { isReread } from './rereads.ts';
+import { isReread, type PollingKind } from './rereads.ts';
 
 type Reply = (reply: CloudReply) => void;
 
@@ -45,10 +45,17 @@ export const isQuery = (request: CloudRequest): request is QueryRequest =>
   request.type === 'list' || request.type === 'query' || request.type === 'count';
 
 /** Whether the request is a read or a query whose answer the session already has. */
-export const isRepeated = ({ session, queries }: Call, request: CloudRequest): boolean =>
+const isRepeated = ({ session, queries }: Call, request: CloudRequest): boolean =>
   isQuery(request)
     ? queries?.has(JSON.stringify(request)) === true
     : keysReadBy(request).some((key) => isReread(session, key));
+
+/** The request's part in a loop that polls. */
+export function pollingKindOf(call: Call, request: CloudRequest): PollingKind {
+  if (request.type === 'sleep') return 'sleep';
+  if (isRepeated(call, request)) return 'reread';
+  return isQuery(request) || keysReadBy(request).length > 0 ? 'read' : 'other';
+}
 
 /** Whether the request is a part of a response that goes to the caller while the function continues. */
 const isLivePart = (call: Call, request: CloudRequest): boolean =>

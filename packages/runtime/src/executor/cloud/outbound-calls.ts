@@ -282,6 +282,11 @@ export class OutboundCalls {
     this.#ports.transport.send(SCHEDULER, this.#message(call, 0, { type: 'reread', reads }));
   }
 
+  /** Tells the scheduler that the call waits for a change, which the run's own locks could prevent. */
+  reportWaiting(call: Call): void {
+    this.#ports.transport.send(SCHEDULER, this.#message(call, 0, { type: 'waiting' }));
+  }
+
   /** `then` does not run once the call has ended. */
   hmac(call: Call, request: HmacRequest, then: (outcome: HmacOutcome) => void): void {
     const { secretsStamp } = call.local.start;

@@ -3,7 +3,7 @@
  * sees changes although its run cannot restart (docs/internals/commits.md#read-only-runs).
  *
  * A stream whose code does not write ends a transaction at each chunk. Any other such call ends one when it
- * polls, which is when it reads a key again after a pause.
+ * polls, which is when it keeps reading a key again after pauses.
  */
 import {
   droppable,
@@ -20,10 +20,12 @@ import {
   versionsToValidate,
 } from '@stormglass/core';
 import type { CloudRequest } from '../../ports/function-host.ts';
+import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import { type Call, type Transactions, whenAnswered } from '../attempt/local-attempt.ts';
+import { isWaiting, POLLING_ROUNDS } from './rereads.ts';
 
-/** Without a pause, this many repeated reads count as polling. */
-const REREADS_MAX = 3;
+/** Without a pause, this many repeated reads count as polling. Fewer are a loop over ordinary items. */
+const REREADS_MAX = 1_000;
 
 /** Other objects than `cloud` can put too, such as a platform's binding to the store. */
 const PUT = /\.\s*(?:put|putIfAbsent|put_if_absent)\s*\(/u;
@@ -42,6 +44,20 @@ export function mentionsWrite(definition: FunctionDefinition): boolean {
   return isWriter;
 }
 
+/** The requests that change the store, or may do so through a callee or another run. */
+const WRITES: ReadonlySet<CloudRequest['type']> = new Set([
+  'put',
+  'delete',
+  'merge',
+  'invoke',
+  'start',
+  'resume',
+  'cancel',
+]);
+
+const isEffect = (request: CloudRequest): boolean =>
+  request.type === 'send' || (request.type === 'fetch' && !isSafeRequest(request.request));
+
 export interface TransactionWays {
   /** Validates the reads and releases the run's locks. `then` does not run if the attempt ends instead. */
   readonly endReads: (call: Call, reads: ReadonlyMap<Key, VectorClock>, then: () => void) => void;
@@ -49,22 +65,30 @@ export interface TransactionWays {
   readonly unpin: (call: Call) => void;
 }
 
+type Cause = 'start' | 'commit' | 'chunk' | 'polling' | 'waiting';
+
 export class ReadTransactions implements Transactions {
   isStreaming = false;
   readonly #call: Call;
   readonly #ways: TransactionWays;
   /**
-   * For each key and range that an earlier transaction has read, the version that it read last. A later write
-   * may depend on any of them, so they become part of its transaction.
+   * The version of each key and range that an earlier transaction has read. A later write may depend on any
+   * of them, so they become part of its transaction.
    */
   readonly #earlier = new Map<Key, VectorClock>();
   /** The versions that the commit before an early response has read or put. */
   readonly #beforeResponse = new Map<Key, VectorClock>();
   /** The number of keys and ranges in the previous transaction that read any. */
   #sizeBefore = 0;
-  #hasEnded = false;
+  /**
+   * Why this transaction began. A call that has only waited for a change wants the new values, so its reads
+   * replace those in `#earlier`. Any other call may have used both, and must not write if they differ.
+   */
+  #cause: Cause = 'start';
   #hasPaused = false;
   #rereads = 0;
+  /** How often the transaction has read a key again after a pause. */
+  #rounds = 0;
 
   constructor(call: Call, ways: TransactionWays) {
     this.#call = call;
@@ -87,7 +111,7 @@ export class ReadTransactions implements Transactions {
   beforeChunk(then: () => void): void {
     this.#hasPaused = true;
     this.isStreaming = !mentionsWrite(this.#call.definition) && this.#mayEnd();
-    if (this.isStreaming) this.#end(then);
+    if (this.isStreaming) this.#end('chunk', then);
     else then();
   }
 
@@ -112,29 +136,40 @@ export class ReadTransactions implements Transactions {
 
   beforeReread(then: () => void): void {
     this.#rereads += 1;
-    if (!(this.#hasPaused || this.#rereads >= REREADS_MAX) || !this.#mayEnd()) then();
-    else this.#end(then);
+    this.#rounds += Number(this.#hasPaused);
+    this.#hasPaused = false;
+    const wasPolling = this.#cause === 'polling' || this.#cause === 'waiting';
+    const isPolling =
+      this.#rounds >= (wasPolling ? 1 : POLLING_ROUNDS) || this.#rereads >= REREADS_MAX;
+    if (!isPolling || !this.#mayEnd()) then();
+    else this.#end(isWaiting(this.#call) ? 'waiting' : 'polling', then);
   }
 
   onRequest(request: CloudRequest): void {
     const call = this.#call;
     if (request.type === 'commit' && request.isForResponse !== true) {
+      [this.#rereads, this.#rounds] = [0, 0];
+      if (this.#cause !== 'start') this.#cause = 'commit';
       this.#earlier.clear();
       this.#beforeResponse.clear();
     }
-    const isWrite = request.type === 'put' || request.type === 'delete' || request.type === 'merge';
-    if (!isWrite) return;
-    this.isStreaming = false;
-    const replaced = request.type === 'merge' ? undefined : this.#beforeResponse.get(request.key);
-    if (replaced !== undefined) {
-      this.#beforeResponse.delete(request.key);
-      if (!this.#earlier.has(request.key)) this.#earlier.set(request.key, replaced);
-    }
+    if (WRITES.has(request.type)) this.isStreaming = false;
+    // A stream and a loop that sends requests go on although a key changes.
+    else if (!isEffect(request) || this.#cause !== 'waiting' || this.isStreaming) return;
+    if (request.type === 'put' || request.type === 'delete') this.#noteReplaced(request.key);
     if (this.#earlier.size === 0) return;
-    const current = versionsToValidate(call.session);
+    const newer = this.#cause === 'waiting' ? versionsToValidate(call.session) : undefined;
     for (const [key, version] of this.#earlier)
-      if (current?.has(key) !== true) call.session = recordValidated(call.session, key, version);
+      if (newer?.has(key) !== true) call.session = recordValidated(call.session, key, version);
     this.#earlier.clear();
+  }
+
+  #noteReplaced(key: Key): void {
+    const replaced = this.#beforeResponse.get(key);
+    if (replaced === undefined) return;
+    this.#beforeResponse.delete(key);
+    const isReadAgain = versionsToValidate(this.#call.session)?.has(key) === true;
+    if (!isReadAgain && !this.#earlier.has(key)) this.#earlier.set(key, replaced);
   }
 
   /** Background work is a transaction of its own, but it must not replace a value that it has not seen. */
@@ -160,31 +195,33 @@ export class ReadTransactions implements Transactions {
     );
   }
 
-  #end(then: () => void): void {
+  #end(cause: Cause, then: () => void): void {
     const call = this.#call;
     const { local } = call;
     whenAnswered(call, () => {
       const seen = versionsToValidate(call.session) ?? NO_DEPENDENCIES;
       const begin = (): void => {
-        this.#beginNext(seen.size);
+        this.#beginNext(cause, seen.size);
         then();
       };
-      const isUnlocked = this.#hasEnded
+      const hasEnded = this.#cause !== 'start';
+      const isUnlocked = hasEnded
         ? local.lockedKeys?.size === 0 && local.requestBases === undefined
         : local.attempt === 1 && local.early === undefined;
       if (isUnlocked && seen.size === 0 && call.session.isFresh === true) then();
-      else if (isUnlocked && seen.size <= Number(this.#hasEnded && this.isStreaming)) begin();
+      else if (isUnlocked && seen.size <= Number(hasEnded && this.isStreaming)) begin();
       else this.#ways.endReads(call, seen, begin);
     });
   }
 
-  #beginNext(size: number): void {
+  #beginNext(cause: Cause, size: number): void {
     const call = this.#call;
     const { local, session } = call;
     const next = sessionAfterCommit(undroppable(session));
-    for (const [key, version] of versionsToValidate(session) ?? []) this.#earlier.set(key, version);
-    this.#hasEnded = true;
-    [this.#sizeBefore, this.#hasPaused, this.#rereads] = [size, false, 0];
+    for (const [key, version] of versionsToValidate(session) ?? [])
+      if (this.#cause === 'waiting' || !this.#earlier.has(key)) this.#earlier.set(key, version);
+    this.#cause = cause;
+    [this.#sizeBefore, this.#hasPaused, this.#rereads, this.#rounds] = [size, false, 0, 0];
     call.session = session.lasting === undefined ? next : droppable(next);
     call.queries?.clear();
     local.lockedKeys?.clear();

@@ -17,6 +17,24 @@ const FIRST_REREADS = 2;
 /** Each attempt asks later than the one before, so a loop of fixed length over a busy key eventually ends. */
 const GROWTH = 1.5;
 
+/** A call polls once it has read a key again after this many pauses. One such read may be a helper's. */
+export const POLLING_ROUNDS = 2;
+
+/** Whether the call is in a loop that only sleeps and reads, and so has no purpose but to see a change. */
+export const isWaiting = ({ idle }: Call): boolean => (idle?.rounds ?? 0) >= POLLING_ROUNDS;
+
+export type PollingKind = 'sleep' | 'read' | 'reread' | 'other';
+
+/** Follows the call's requests, and returns whether it has begun to wait with this one. */
+export function beginsToWait(call: Call, kind: PollingKind): boolean {
+  const { idle } = call;
+  if (kind === 'sleep') call.idle = { rounds: idle?.rounds ?? 0, hasSlept: true };
+  else if (kind === 'other' && idle !== undefined) call.idle = undefined;
+  if (kind !== 'reread' || idle?.hasSlept !== true) return false;
+  call.idle = { rounds: idle.rounds + 1, hasSlept: false };
+  return call.idle.rounds === POLLING_ROUNDS;
+}
+
 /** Whether a read of the key would return what the session has read before. */
 export const isReread = ({ reads, writes }: Session, key: Key): boolean =>
   reads.get(key)?.isAhead !== true && reads.has(key) && !writes.has(key);

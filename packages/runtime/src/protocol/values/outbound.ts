@@ -186,6 +186,8 @@ export const outboundAsk = z.discriminatedUnion('type', [
   z.object({ type: z.literal('end-reads'), reads: dependencies }),
   /** The call keeps reading these versions again. If one is stale, the attempt restarts. Not answered. */
   z.object({ type: z.literal('reread'), reads: dependencies }),
+  /** The call only sleeps and reads, until a key changes. Not answered. */
+  z.object({ type: z.literal('waiting') }),
   /** A shielded node is about to begin, and waits for `executor.noted`. May arrive more than once. */
   z.object({ type: z.literal('shield') }),
   /** A call that made an unsafe request is returning this JSON text, and waits for `executor.noted`. */

@@ -15,6 +15,8 @@ interface Facts {
   sinceUs?: number | undefined;
   /** The run and its latest unsafe request. */
   activity?: string;
+  /** The run waits for a change while it has to keep its locks. */
+  isPolling?: boolean;
   /** A key whose lock the run holds and another run waits for. */
   awaited?: Key;
   /** The key that the run waits for, and the activity of its holder. */
@@ -27,6 +29,10 @@ const quoted = (key: Key): string => JSON.stringify(localName(shownKeyOf(key)));
 
 const CALLBACK_ADVICE =
   'If that service calls one of your endpoints before it answers, set "async": true on that endpoint.';
+
+const POLLING_ADVICE =
+  'It was polling while it held the locks of the keys that it had read, so no other run could change them. ' +
+  'Call cloud.commit() before the loop.';
 
 export class LockAdvice {
   readonly #clock: Clock;
@@ -78,8 +84,9 @@ export class LockAdvice {
 
   #adviceOf(
     plan: Invocation['plan'],
-    { blocker, awaited, activity }: Facts = {},
+    { blocker, awaited, activity, isPolling }: Facts = {},
   ): string | undefined {
+    if (isPolling === true) return POLLING_ADVICE;
     const key = this.#onlyReadKeyOf(plan);
     if (key !== undefined)
       return (

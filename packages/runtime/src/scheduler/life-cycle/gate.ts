@@ -119,6 +119,7 @@ export class Gate {
     if (ask.type === 'lock') this.#onLock(invocation, message, ask);
     else if (ask.type === 'end-reads') this.#endReads(invocation, message, ask.reads);
     else if (ask.type === 'reread') this.#onReread(invocation, message, ask.reads);
+    else if (ask.type === 'waiting') this.#onWaiting(invocation);
     else this.#forward(invocation, message, basis !== undefined);
   }
 
@@ -161,7 +162,7 @@ export class Gate {
 
   /** Ends a read-only transaction, once the output that depends on its locks has left. */
   #endReads(invocation: Invocation, message: Outbound, reads: Dependencies): void {
-    const { ports, commits, locks, shared, onReadsEnded } = this.#options;
+    const { ports, commits, locks, shared, advice, onReadsEnded } = this.#options;
     const { attempt, request } = invocation;
     if (this.defersResult(invocation, () => this.#endReads(invocation, message, reads))) return;
     commits.whenCommitted(invocation, message, () =>
@@ -170,6 +171,7 @@ export class Gate {
         this.forget(invocation);
         locks.release(invocation.id);
         shared.forget(invocation);
+        advice.factsOf(invocation).isPolling = false;
         onReadsEnded(invocation);
         ports.transport.send(message.from, { type: 'executor.locked', request: message.request });
       }),
@@ -187,6 +189,17 @@ export class Gate {
           onPolled(invocation, failure);
       }),
     );
+  }
+
+  /**
+   * Lets other runs make the change that this one waits for. A run that waits cannot lose a validation, so
+   * one that has lost again only samples the key, and needs its locks to finish.
+   */
+  #onWaiting(invocation: Invocation): void {
+    const { advice, locks } = this.#options;
+    if (!locks.has(invocation.id)) return;
+    if (keepsLocks(invocation.externalEffects)) advice.factsOf(invocation).isPolling = true;
+    else if ((invocation.contention.lost?.count ?? 0) <= 1) this.onStalled(invocation);
   }
 
   #forward(invocation: Invocation, message: Outbound, hasBasis: boolean): void {

@@ -771,7 +771,7 @@ export class Invocations {
     invocation.contention = afterLoss(invocation.contention, conflict.key, keys);
     const remedy = mayRestart(invocation.externalEffects)
       ? ''
-      : ' A run that polls or streams has to read a key again before a write that depends on it.';
+      : ' If it polls or streams, call cloud.commit() after the loop, and then read what its write depends on.';
     this.#onLostValidation(
       invocation,
       causeOfConflict(conflict) + remedy,
