@@ -41,6 +41,7 @@ function dataAmong(method: string, [, values, third, fourth]: readonly unknown[]
 function argumentsOf(cloud: Cloud, method: string, given: readonly unknown[]): readonly unknown[] {
   const [first, second] = given;
   for (const value of dataAmong(method, given)) noteData(value, json(value));
+  if (method === 'invoke') return [first, second];
   if (method === 'merge' && Array.isArray(second))
     return [first, applied(cloud.lattice, String(second[0]), [second[1]])];
   return method === 'hmac' ? [first, decode(json(second ?? null)), given[2]] : given;
