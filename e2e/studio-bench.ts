@@ -148,11 +148,7 @@ async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<voi
 }
 
 /** The main thread's CPU time for each of several actions, with a frame after each. */
-async function costOfEach(
-  page: Page,
-  title: string,
-  act: (step: number) => Promise<void>,
-): Promise<void> {
+async function costOfEach(page: Page, act: (step: number) => Promise<void>): Promise<number> {
   const repeat = async (from: number): Promise<void> => {
     for (let step = from; step < from + ACTIONS; step += 1) {
       await act(step);
@@ -165,26 +161,30 @@ async function costOfEach(
   await repeat(ACTIONS);
   const { metrics } = await session.send('Performance.getMetrics');
   await session.detach();
-  const [all, script] = ['TaskDuration', 'ScriptDuration'].map((name) =>
-    ((metrics.find((metric) => metric.name === name)!.value * 1_000) / ACTIONS).toFixed(1),
-  );
-  console.log(`${title}: ${all} ms, of it script ${script}`);
+  return (metrics.find(({ name }) => name === 'TaskDuration')!.value * 1_000) / ACTIONS;
 }
 
-async function editAmong(count: number, page: Page, api: ApiDriver): Promise<void> {
+async function editAmong(
+  count: number,
+  page: Page,
+  api: ApiDriver,
+): Promise<Record<string, number>> {
   await openLayers(count, page, api);
   const node = page.getByTestId('node-n0');
   const { x, y, width } = (await node.boundingBox())!;
   await page.mouse.move(x + width / 2, y + width / 20);
   await page.mouse.down();
-  await costOfEach(page, `a move of the pointer among ${count} nodes`, (step) =>
+  const moveMs = await costOfEach(page, (step) =>
     page.mouse.move(x + width / 2 + 8 * (step % 8), y + 20 + 8 * (step % 5)),
   );
   await page.mouse.up();
   await node.getByTestId('port-name-n0-a').dispatchEvent('click');
   await page.locator('.cm-content:focus').waitFor();
   const type = (step: number) => page.keyboard.press(String(step % 10));
-  await costOfEach(page, `a key in a fixed value among ${count} nodes`, type);
+  return {
+    'A move of the pointer': moveMs,
+    'A key in a fixed value': await costOfEach(page, type),
+  };
 }
 
 /** Callers that never pause, in turns without and with a page that watches them. */
@@ -267,7 +267,8 @@ try {
   if (isChosen('step')) await stepThroughALongRun(page, api);
   if (isChosen('editor')) await followALargeDag(page, api);
   if (isChosen('drag')) for (const count of [5, 300]) await dragAmong(count, page, api);
-  if (isChosen('edits')) for (const count of [10, 100]) await editAmong(count, page, api);
+  if (isChosen('edits'))
+    console.log(JSON.stringify([await editAmong(10, page, api), await editAmong(100, page, api)]));
   if (isChosen('live')) await watchThePeak(page, api);
   if (isChosen('lab')) await useTheLab(page);
 } finally {

@@ -3,7 +3,7 @@
  */
 import type { ApiClient } from '../harness/api-client.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Result, Table } from '../harness/benchmark.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable, type Entry } from '../report/comparison.ts';
@@ -140,14 +140,16 @@ async function run(context: Context): Promise<Result> {
     differences: [
       'Gathering is exact. Push-sum is approximate, and is told beforehand how many rounds its seed needs.',
       '"Addresses only" is push-sum with no round: it computes no mean.',
+      "The members must see each other's writes while they run, so they flush, which needs a weak level. Over Redis they use no transaction either.",
       'Every member makes one write that is synced to disk: its address, or its value.',
       'Over Redis the same gathering function runs ten times in one process, on one connection. Stormglass gives each member an isolate, and traces the run.',
     ],
   };
 }
 
-export const aggregation: Evaluation = {
+export const aggregation: Benchmark = {
   name: 'aggregation',
+  level: 'lww',
   title: 'Aggregation by gossip',
   published: {
     text: "No figure can be quoted. The authors' code runs push-sum among 10 functions, in five rounds of 100 ms.",

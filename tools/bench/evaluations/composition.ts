@@ -2,7 +2,7 @@
 import { Pool } from 'undici';
 import type { BenchRequest } from '../harness/closed-loop.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Table } from '../harness/benchmark.ts';
 import { isStormglass, type Bar, type BarsPlot, P99_SAMPLES_MIN } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable } from '../report/comparison.ts';
@@ -138,7 +138,7 @@ const PUBLISHED_BARS: readonly Bar[] = [
   { group: 'Other platforms', name: 'AWS Step Functions', median: 296, p99: 1_167 },
 ];
 
-export const composition: Evaluation = {
+export const composition: Benchmark = {
   name: 'composition',
   title: 'Function composition',
   published: {

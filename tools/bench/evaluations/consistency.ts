@@ -1,7 +1,7 @@
 /**
  * Each level's latency on a real server, and its anomalies, under the workload of `npm run anomalies`.
  */
-import { type ConsistencyLevel, consistencyLevels, must } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel, consistencyLevels, must } from '@stormglass/core';
 import { evaluateLevel } from './simulated/anomalies/evaluate-level.ts';
 import {
   type PlannedExecution,
@@ -10,7 +10,7 @@ import {
 } from './simulated/anomalies/published-workload.ts';
 import type { ApiClient } from '../harness/api-client.ts';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Result, Table } from '../harness/benchmark.ts';
 import type { Bar } from '../harness/plot.ts';
 import { FIRST_CALLS } from '../harness/warm-up.ts';
 import { sources } from './sources.ts';
@@ -101,7 +101,7 @@ async function measureLatencies(context: Context, measured: number): Promise<Bar
   await api.register({ step: STEP });
   for (const { name, nodes, edges } of scenario.dags)
     await api.putDag(name, { nodes: [...nodes], edges: [...edges] });
-  const levels = consistencyLevels.map((level) => new LevelClients(level, api));
+  const levels = allLevels.map((level) => new LevelClients(level, api));
   await context.warmUp(
     levels.map((clients) => {
       const unmeasured = executions.slice(measured);
@@ -160,7 +160,7 @@ async function run(context: Context): Promise<Result> {
   };
 }
 
-export const consistency: Evaluation = {
+export const consistency: Benchmark = {
   name: 'consistency',
   title: 'Consistency levels',
   published: {

@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import { comparePolicies, MINUTES, phases } from './simulated/policies/compare-policies.ts';
 import { findPostgres, POSTGRES_ADVICE } from '../../launch/find-postgres.mjs';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Result, Table } from '../harness/benchmark.ts';
 import { sources } from './sources.ts';
 import { figure } from '../report/wording.ts';
 import {
@@ -178,12 +178,12 @@ async function run(context: Context): Promise<Result> {
   return {
     workload: parts.map(({ workload }) => workload).join(' '),
     tables: parts.flatMap(({ tables = [] }) => tables),
-    plots: parts.flatMap(({ plots }) => plots),
-    differences: parts.flatMap(({ differences }) => differences),
+    plots: parts.flatMap(({ plots = [] }) => plots),
+    differences: parts.flatMap(({ differences = [] }) => differences),
   };
 }
 
-export const elasticity: Evaluation = {
+export const elasticity: Benchmark = {
   name: 'elasticity',
   title: 'Elasticity',
   published: {

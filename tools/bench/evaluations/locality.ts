@@ -4,7 +4,7 @@ import { deleteKey, unwrap } from '@stormglass/client';
 import { Redis } from 'ioredis';
 import type { ApiClient } from '../harness/api-client.ts';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Table } from '../harness/benchmark.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { ABSENT, figure, ratio, REDIS_CAVEAT } from '../report/wording.ts';
@@ -118,7 +118,7 @@ export function localityTables(bars: readonly Bar[]): Table[] {
   ];
 }
 
-export const locality: Evaluation = {
+export const locality: Benchmark = {
   name: 'locality',
   title: 'Data locality',
   published: {

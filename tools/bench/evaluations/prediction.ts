@@ -4,7 +4,7 @@
 import { deepStrictEqual } from 'node:assert/strict';
 import type { ApiClient } from '../harness/api-client.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Result, Table } from '../harness/benchmark.ts';
 import type { Bar } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { comparisonTable } from '../report/comparison.ts';
@@ -52,7 +52,7 @@ async function run(context: Context): Promise<Result> {
   };
 }
 
-export const prediction: Evaluation = {
+export const prediction: Benchmark = {
   name: 'prediction',
   title: 'Prediction serving',
   published: {

@@ -1,7 +1,7 @@
 /** A live quiz: the server's CPU time for a request, when a room's players share and watch a few keys. */
 import type { ChildServer } from '../harness/child-server.ts';
 import type { Context } from '../harness/context.ts';
-import type { Evaluation, Result } from '../harness/evaluation.ts';
+import type { Benchmark, Result } from '../harness/benchmark.ts';
 import { quantile } from '../harness/measure.ts';
 import { cpuNs } from '../harness/process-usage.ts';
 import { figure, ratio } from '../report/wording.ts';
@@ -96,4 +96,4 @@ async function run(context: Context): Promise<Result> {
   };
 }
 
-export const quiz: Evaluation = { name: 'quiz', title: 'A live quiz', run };
+export const quiz: Benchmark = { name: 'quiz', title: 'A live quiz', run };

@@ -4,7 +4,7 @@ import { followLinks } from '../contestants/functions/stateful.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import { put } from '../harness/closed-loop.ts';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Result, Table } from '../harness/benchmark.ts';
 import { type Contestant, timeBatch } from '../harness/measure.ts';
 import { checkedPost } from '../harness/one-client.ts';
 import type { LinesPlot } from '../harness/plot.ts';
@@ -54,7 +54,7 @@ async function enter(
   const reading = (reads: number): Contestant =>
     checkedPost(pool, {
       name,
-      request: { path, body: { arguments: { first: keyOf(0), reads }, consistency: 'lww' } },
+      request: { path, body: { arguments: { first: keyOf(0), reads } } },
       expected: keyOf(reads),
     });
   return { name, reading };
@@ -154,7 +154,7 @@ async function run(context: Context): Promise<Result> {
     caveat: REDIS_CAVEAT,
     plots: [plotOf(lines)],
     differences: [
-      "All run the same function. Stormglass runs it in an isolate, finds every key in the worker's cache, and traces every read. At lww a cache may lag; the others always return the newest value.",
+      "All run the same function. Stormglass runs it in an isolate, finds every key in the worker's cache, and traces every read. All return the newest values.",
       'Fastify sends one GET for each read. The local Redis is behind a Unix socket.',
       ...(delay === undefined ? [] : [delay]),
       'One Durable Object in a local workerd has all the keys in its own SQLite. It isolates the function too, and traces nothing. Only that object can read its keys so quickly, where any worker of Stormglass can cache any key.',
@@ -162,7 +162,7 @@ async function run(context: Context): Promise<Result> {
   };
 }
 
-export const dependentReads: Evaluation = {
+export const dependentReads: Benchmark = {
   name: 'reads',
   title: 'Reads that depend on each other',
   run,

@@ -1,8 +1,9 @@
 /**
  * The social network of `npm run bench -- retwis`, beside the same functions over Redis.
  */
+import { DEFAULT_LEVEL } from '@stormglass/core';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Result, Table } from '../harness/benchmark.ts';
 import { WARM_UP_CALLS } from '../harness/warm-up.ts';
 import { sources } from './sources.ts';
 import { comparisonTable, type Entry } from '../report/comparison.ts';
@@ -10,7 +11,7 @@ import { figure, REDIS_CAVEAT } from '../report/wording.ts';
 import { emptyQuarter, Network, type Quarter } from '../measurements/retwis.ts';
 
 const REDIS = 'Fastify with Redis (fsync)';
-const LEVELS = ['lww', 'causal'];
+const LEVELS = [DEFAULT_LEVEL, 'causal', 'lww'];
 
 const workloadOf = ({ quick }: Context) => ({
   users: quick ? 200 : 1_000,
@@ -65,7 +66,7 @@ function tableOf(all: readonly Figures[]): Table {
     'Requests a second',
     entries
       .slice(0, LEVELS.length)
-      .map((own, at) => ({ ...own, beside: [...entries.slice(0, at), ...redis] })),
+      .map((own, at) => ({ ...own, beside: at === 0 ? redis : entries.slice(0, 1) })),
   );
 }
 
@@ -110,14 +111,14 @@ async function run(context: Context): Promise<Result> {
     ],
     differences: [
       "Both run the same functions behind HTTP, and sync a tweet's two writes to disk together before they answer. Redis gets one command for each read of many keys, over a Unix socket.",
-      'Redis always returns the newest value. Stormglass reads from caches, which may lag; half of its users continue their sessions.',
+      'Redis always returns the newest value, as Stormglass does at serializable, where the four reads of a timeline are also one transaction. At the weaker levels a cache may lag, so their rows show only what a level costs. Half of the users continue their sessions.',
       'Stormglass runs each call in an isolate, and traces every read.',
       'Before the first requests, each user has posted five tweets.',
     ],
   };
 }
 
-export const retwis: Evaluation = {
+export const retwis: Benchmark = {
   name: 'retwis',
   title: 'Retwis',
   published: {

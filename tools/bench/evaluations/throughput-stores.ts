@@ -3,6 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { putKeyReplicas, unwrap } from '@stormglass/client';
+import type { ConsistencyLevel } from '@stormglass/core';
 import { Redis } from 'ioredis';
 import { open } from 'lmdb';
 import { Memcache } from 'memcache';
@@ -29,16 +30,22 @@ interface StormglassStore extends Store {
 
 export const STORAGE_NODES = 3;
 
-const untraced = { trace: 'off', consistency: 'lww' } as const;
-
-const throughFunctions = (name: string, api: ApiClient): Store => ({
-  name,
-  put: (key, value) => untilTaken(() => api.invokeFunction('put', { key, value }, untraced)),
-  get: async (key) => (await untilTaken(() => api.invokeFunction('get', { key }, untraced))).result,
-});
+function throughFunctions(name: string, api: ApiClient, consistency?: ConsistencyLevel): Store {
+  const untraced = { trace: 'off', consistency } as const;
+  return {
+    name,
+    put: (key, value) => untilTaken(() => api.invokeFunction('put', { key, value }, untraced)),
+    get: async (key) =>
+      (await untilTaken(() => api.invokeFunction('get', { key }, untraced))).result,
+  };
+}
 
 /** Reads and writes through functions, because a `PUT` over HTTP always goes to the key's owner. */
-export async function openStormglass(context: Context, name: string): Promise<StormglassStore> {
+export async function openStormglass(
+  context: Context,
+  name: string,
+  level?: ConsistencyLevel,
+): Promise<StormglassStore> {
   const server = await context.stormglass({ STORAGE_NODES: String(STORAGE_NODES) });
   const api = context.clientOf(server);
   await api.register({
@@ -46,7 +53,7 @@ export async function openStormglass(context: Context, name: string): Promise<St
     put: 'async (key, value, cloud) => { await cloud.put(key, value); }',
   });
   return {
-    ...throughFunctions(name, api),
+    ...throughFunctions(name, api, level),
     getNewest: async (key) => (await api.key(key)).value,
     replicate: (key) => unwrap(putKeyReplicas(api.client, key, STORAGE_NODES)),
     writesOf: (role) => readMetric(server.url, `stormglass_storage_merges_total{role="${role}"}`),

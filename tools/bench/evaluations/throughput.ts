@@ -1,5 +1,5 @@
 /** Anna's throughput under skew: puts and gets a second, as the load gathers on a few keys. */
-import type { Evaluation, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Table } from '../harness/benchmark.ts';
 import type { LinesPlot } from '../harness/plot.ts';
 import { sources } from './sources.ts';
 import { figure, listOf, ratio, REDIS_CAVEAT } from '../report/wording.ts';
@@ -19,7 +19,8 @@ import {
 const CLIENTS = 32;
 const HOT_KEYS = 8;
 const OWN = 'Stormglass';
-const REPLICATED = 'Stormglass with replicas';
+const WEAK = 'Stormglass, lww';
+const REPLICATED = 'Stormglass, lww with replicas';
 const ROUTES = 'Fastify with Redis (fsync)';
 const VOLATILE = { redis: 'Redis (in memory)', memcached: 'memcached' };
 
@@ -74,7 +75,7 @@ const plotOf = (operations: string, lines: Lines): LinesPlot => ({
   lines,
 });
 
-export const throughput: Evaluation = {
+export const throughput: Benchmark = {
   name: 'throughput',
   title: 'Throughput under skew',
   published: {
@@ -84,9 +85,10 @@ export const throughput: Evaluation = {
   run: async (context) => {
     const { skews, rounds, turnMs } = context.quick ? plans.quick : plans.whole;
     const keys = shortened(KEYS, context.quick);
-    const replicated = await openStormglass(context, REPLICATED);
+    const replicated = await openStormglass(context, REPLICATED, 'lww');
     const opened = [
       await openStormglass(context, OWN),
+      await openStormglass(context, WEAK, 'lww'),
       replicated,
       await openRedisRoutes(context, ROUTES),
       await openRedis(context, 'Redis (fsync)', { fsync: true }),
@@ -148,7 +150,7 @@ export const throughput: Evaluation = {
       caveat: REDIS_CAVEAT,
       plots: [plotOf('Durable puts', puts), plotOf('Gets', gets)],
       differences: [
-        'Each put or get of Stormglass is an HTTP request that runs a function, untraced and at lww, so a get may come from a cache that lags. Fastify with Redis takes the same requests, without isolation, and is the closest comparison. The others are stores alone.',
+        "Each put or get of Stormglass is an HTTP request that runs a function, untraced. At lww, Anna's level, a get may come from a cache that lags, so those columns show only what the default level costs. Fastify with Redis takes the same requests, without isolation, and is the closest comparison. The others are stores alone.",
         `Stormglass, Redis (fsync) and LMDB acknowledge a put when it is on disk.${volatilePutsOf(linesOf('put').filter(isVolatile))}`,
         'Redis and memcached are called in their own protocols, pipelined on one connection. LMDB is a library inside the client, with no server. The one Node process of the clients may limit all three.',
         `With replicas, all ${STORAGE_NODES} storage nodes take the writes of the ${HOT_KEYS} hottest keys; replicas took ${figure(ofReplicas)} of ${figure(writes)} writes. On a single server the nodes share one thread and one disk.`,

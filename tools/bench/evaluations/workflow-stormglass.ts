@@ -53,7 +53,7 @@ export const WAYS: readonly Way[] = [
     saves: 'flushes',
     group: EACH_ITEM,
     name: 'Stormglass, flushes',
-    label: `A flush in each item: a crash repeats up to ${ITEMS_AT_ONCE} items, and all lookups`,
+    label: `A flush in each item, at lww: a crash repeats up to ${ITEMS_AT_ONCE} items, and all lookups`,
   },
 ];
 

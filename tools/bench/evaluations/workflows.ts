@@ -8,7 +8,7 @@ import {
   type Receipt,
 } from '../contestants/functions/orders.ts';
 import { barOf, type Context } from '../harness/context.ts';
-import type { Evaluation, Result, Table } from '../harness/evaluation.ts';
+import type { Benchmark, Result, Table } from '../harness/benchmark.ts';
 import { callsPerSecond, quantile, timeBatch } from '../harness/measure.ts';
 import { isStormglass, type Bar, type CountsPlot } from '../harness/plot.ts';
 import { type Compared, comparisonTable } from '../report/comparison.ts';
@@ -206,7 +206,7 @@ async function run(context: Context): Promise<Result> {
     differences: [
       'Saved at the wait, Stormglass calls a function for each item, in an isolate and traced, or loops in one. The items of such a list share entries into the isolate, which those of an async function would not. Restate loops in one step of a workflow, and BullMQ in one job that then delays itself.',
       'To save the list as a whole, Stormglass has a wait of 0 ms behind a call for each item, and Restate loops in a step of its own. That keeps less than a step for each item: a crash inside the list repeats all its items.',
-      `To save each item, Restate has a step for each and BullMQ a child job. Stormglass runs ${ITEMS_AT_ONCE} items at a time. Each is a sub-DAG with a wait of 0 ms, or else looks its key up, puts its result and flushes.`,
+      `To save each item, Restate has a step for each and BullMQ a child job. Stormglass runs ${ITEMS_AT_ONCE} items at a time. Each is a sub-DAG with a wait of 0 ms, or else looks its key up, puts its result and flushes. Flushes need lww; the steps of the others are no transaction either.`,
       'Restate (one partition) keeps a handler in memory during so short a wait. Redis syncs every write, and ticks 500 times a second, or BullMQ would wake up to 100 ms late.',
       'Temporal is its development server on SQLite, which syncs every commit, with one worker of its TypeScript SDK. That says little about a Temporal cluster on a database server. Its timers are set to fire within 10 ms, and not the default second.',
       'Temporal loops in one local activity. To save the list it has a local activity for each item, and saves their results together before the sum, which is an ordinary activity. Its client, like that of BullMQ, stands behind a Fastify route.',
@@ -217,4 +217,4 @@ async function run(context: Context): Promise<Result> {
   };
 }
 
-export const workflows: Evaluation = { name: 'workflows', title: 'Durable workflows', run };
+export const workflows: Benchmark = { name: 'workflows', title: 'Durable workflows', run };

@@ -40,10 +40,3 @@ export async function ownCpuMs(
   );
   return (user + system) * 1_000;
 }
-
-/** Prints a cost beside that of its baseline. */
-export function printRatio(name: string, ms: number, baseline: string, baselineMs: number): void {
-  const [own, other] = [ms, baselineMs].map((value) => value.toFixed(value < 10 ? 1 : 0));
-  const ratio = (ms / baselineMs).toFixed(1);
-  console.log(`${name.padEnd(44)} ${own} ms, ${ratio} times ${baseline} (${other} ms)`);
-}

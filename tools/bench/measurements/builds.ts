@@ -6,9 +6,12 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ChildServer } from '../harness/child-server.ts';
-import { costOf, ownCpuMs, printRatio, STORMGLASS } from '../harness/cost-of.ts';
+import { costOf, ownCpuMs, STORMGLASS } from '../harness/cost-of.ts';
 import { startWithPackages } from '../harness/packages.ts';
 import { environmentFor, run } from '../harness/programs.ts';
+import type { Result } from '../harness/benchmark.ts';
+import type { Context } from '../harness/context.ts';
+import { comparisonTable, costBeside } from '../report/comparison.ts';
 
 /** Minified and with a source map, as an artifact is. */
 const ESBUILD = 'esbuild functions/*.ts --bundle --minify --sourcemap --outdir=out';
@@ -39,26 +42,28 @@ async function deploy(
   return cpuMs;
 }
 
-export async function measureBuilds([count = '100']: readonly string[]): Promise<void> {
+export async function measureBuilds(
+  context: Context,
+  [count = '100']: readonly string[],
+): Promise<Result> {
   const server = await startWithPackages('zod');
+  context.defer(() => server.dispose());
   const folder = await mkdtemp(join(tmpdir(), 'stormglass-builds-'));
-  try {
-    for (const part of ['functions', 'lib']) await mkdir(join(folder, part));
-    await writeFile(join(folder, 'lib/tax.ts'), `export ${TAX}`);
-    // The first deploy starts the server's threads.
-    await deploy(server, folder, 'shared', 8);
-    const plainMs = await deploy(server, folder, 'plain', Number(count));
-    const sharedMs = await deploy(server, folder, 'shared', Number(count));
-    const zodMs = await deploy(server, folder, 'zod', Number(count));
-    printRatio('With a shared file', sharedMs, 'without imports', plainMs);
-    printRatio(
-      'With zod',
-      zodMs,
-      'esbuild',
-      await ownCpuMs(ESBUILD, folder, await environmentFor('zod')),
-    );
-  } finally {
-    await server.dispose();
-    await rm(folder, { recursive: true, force: true });
-  }
+  context.defer(() => rm(folder, { recursive: true, force: true }));
+  for (const part of ['functions', 'lib']) await mkdir(join(folder, part));
+  await writeFile(join(folder, 'lib/tax.ts'), `export ${TAX}`);
+  // The first deploy starts the server's threads.
+  await deploy(server, folder, 'shared', 8);
+  const plainMs = await deploy(server, folder, 'plain', Number(count));
+  const sharedMs = await deploy(server, folder, 'shared', Number(count));
+  const zodMs = await deploy(server, folder, 'zod', Number(count));
+  const esbuildMs = await ownCpuMs(ESBUILD, folder, await environmentFor('zod'));
+  const costs = [
+    costBeside('Each imports a shared file', sharedMs, 'without imports', plainMs),
+    costBeside('Each also imports zod', zodMs, 'esbuild on the same folder', esbuildMs),
+  ];
+  return {
+    workload: `One deploy has ${count} new functions.`,
+    tables: [comparisonTable('CPU ms', costs)],
+  };
 }

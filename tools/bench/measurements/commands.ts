@@ -6,9 +6,11 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ApiClient } from '../harness/api-client.ts';
-import { costOf, ownCpuMs, printRatio, STORMGLASS } from '../harness/cost-of.ts';
+import { costOf, ownCpuMs, STORMGLASS } from '../harness/cost-of.ts';
 import { fillRuns } from '../harness/fill-runs.ts';
 import { startStormglass } from '../harness/servers.ts';
+import type { Result } from '../harness/benchmark.ts';
+import { comparisonTable, costBeside } from '../report/comparison.ts';
 
 const USUAL = { functions: 20, nodes: 200, runs: 300 };
 
@@ -67,8 +69,14 @@ async function costsAt(scale: number): Promise<readonly number[]> {
   }
 }
 
-export async function measureCommands(): Promise<void> {
+export async function measureCommands(): Promise<Result> {
   const [usual, large] = [await costsAt(1), await costsAt(10)];
-  for (const [at, command] of commands.entries())
-    printRatio(command, large[at] ?? 0, 'at a tenth of the size', usual[at] ?? 0);
+  const costs = commands.map((command, at) =>
+    costBeside(command, large[at] ?? 0, 'a tenth of the size', usual[at] ?? 0),
+  );
+  const { functions, nodes, runs } = USUAL;
+  return {
+    workload: `A project has ${10 * functions} functions with endpoints, a DAG of ${10 * nodes} nodes, and ${10 * runs} keys and runs.`,
+    tables: [comparisonTable('CPU ms', costs)],
+  };
 }

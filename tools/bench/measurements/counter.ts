@@ -8,7 +8,7 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel, DEFAULT_LEVEL } from '@stormglass/core';
 import { ApiClient } from '../harness/api-client.ts';
 import type { ChildServer } from '../harness/child-server.ts';
 import { reasonOf } from '../harness/context.ts';
@@ -100,7 +100,7 @@ function settingsOf(args: readonly string[]) {
     options: {
       'warm-up': { type: 'string', default: String(WARM_UP_CALLS.small) },
       rounds: { type: 'string', default: '5' },
-      level: { type: 'string', default: 'lww' },
+      level: { type: 'string', default: DEFAULT_LEVEL },
       against: { type: 'string', multiple: true, default: [] },
     },
   });

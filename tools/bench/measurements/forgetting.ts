@@ -2,16 +2,21 @@
  * `npm run bench -- forgetting [RUNS]`: the CPU time of forgetting one key behind 1,500 unrelated runs, and
  * behind ten times as many.
  */
-import { ApiClient } from '../harness/api-client.ts';
-import { costOf, printRatio } from '../harness/cost-of.ts';
+import { costOf } from '../harness/cost-of.ts';
 import { fillRuns } from '../harness/fill-runs.ts';
-import { startStormglass } from '../harness/servers.ts';
+import type { Result } from '../harness/benchmark.ts';
+import type { Context } from '../harness/context.ts';
+import { comparisonTable, costBeside } from '../report/comparison.ts';
+import { figure } from '../report/wording.ts';
 
 const ROUNDS = 5;
 
-export async function measureForgetting([count = '1500']: readonly string[]): Promise<void> {
-  const server = await startStormglass();
-  const api = new ApiClient(server.url);
+export async function measureForgetting(
+  context: Context,
+  [count = '1500']: readonly string[],
+): Promise<Result> {
+  const server = await context.stormglass();
+  const api = context.clientOf(server);
   const forget = async (key: string): Promise<void> => {
     const response = await fetch(`${server.url}/api/v1/forget`, {
       method: 'POST',
@@ -29,12 +34,9 @@ export async function measureForgetting([count = '1500']: readonly string[]): Pr
       times.push((await costOf(server, () => forget(`${person}:${round}`))).cpuMs);
     return Math.min(...times);
   };
-  try {
-    const fewMs = await forgettingMs('ann', Number(count));
-    const manyMs = await forgettingMs('bob', 9 * Number(count));
-    printRatio('Behind ten times the runs', manyMs, `behind ${count}`, fewMs);
-  } finally {
-    await api.close();
-    await server.dispose();
-  }
+  const fewMs = await forgettingMs('ann', Number(count));
+  const manyMs = await forgettingMs('bob', 9 * Number(count));
+  const [few, many] = [figure(Number(count)), figure(10 * Number(count))];
+  const cost = costBeside(`Behind ${many} other runs`, manyMs, `behind ${few}`, fewMs);
+  return { tables: [comparisonTable('CPU ms', [cost])] };
 }

@@ -5,12 +5,16 @@
  */
 import { createRequire } from 'node:module';
 import { compileFunction } from 'node:vm';
-import { ApiClient } from '../harness/api-client.ts';
-import { printRatio } from '../harness/cost-of.ts';
-import { startStormglass } from '../harness/servers.ts';
+import type { Result } from '../harness/benchmark.ts';
+import type { Context } from '../harness/context.ts';
+import { type Compared, comparisonTable, costBeside } from '../report/comparison.ts';
+import { figure } from '../report/wording.ts';
 
 /** The code that prepares a case, and the code that is timed. */
 type Case = readonly [name: string, setUp: string, timed: string];
+
+/** How many cases the table has beside Node. The console has all. */
+const SLOWEST = 5;
 
 const TEXT = "const text = 'grüße aus Köln, '.repeat(160_000), bytes = Buffer.from(text);";
 const ROWS = "const rows = Array.from({ length: 5e3 }, (_, id) => ({ id, name: 'row ' + id }));";
@@ -179,29 +183,32 @@ const sourceOf = ([, setUp, timed]: Case): string => `async () => {
   return shortestMs;
 }`;
 
-export async function measureGlobals([word = '']: readonly string[]): Promise<void> {
-  const server = await startStormglass();
-  const api = new ApiClient(server.url);
+export async function measureGlobals(
+  context: Context,
+  [word = '']: readonly string[],
+): Promise<Result> {
+  const server = await context.stormglass();
+  const api = context.clientOf(server);
   const inFunction = async (one: Case): Promise<number> => {
     await api.putFunction('case', `module.exports = ${sourceOf(one)}`, { timeoutMs: 20_000 });
     return Number((await api.invokeFunction('case', {})).result);
   };
-  try {
-    for (const one of cases.filter(([name]) => name.includes(word))) {
-      const inNode = compileFunction(`return (${sourceOf(one)})()`, ['require']);
-      const nodeMs = Number(
-        await Reflect.apply(inNode, undefined, [createRequire(import.meta.url)]),
-      );
-      const ms = await inFunction(one).catch((error: unknown) => {
-        console.log(String(error));
-        return Number.NaN;
-      });
-      printRatio(one[0], ms, 'Node', nodeMs);
-      if (encodings.includes(one))
-        printRatio('', ms, 'TextEncoder and TextDecoder', await inFunction(CODERS));
-    }
-  } finally {
-    await api.close();
-    await server.dispose();
+  const codersMs = await inFunction(CODERS);
+  const ofEncodings: Compared[] = [];
+  const besideNode: (Compared & { readonly times: number })[] = [];
+  for (const one of cases.filter(([name]) => name.includes(word))) {
+    const [name] = one;
+    const inNode = compileFunction(`return (${sourceOf(one)})()`, ['require']);
+    const nodeMs = Number(await Reflect.apply(inNode, undefined, [createRequire(import.meta.url)]));
+    const ms = await inFunction(one);
+    context.progress(`${name}: ${figure(ms)} ms, and ${figure(nodeMs)} in Node`);
+    besideNode.push({ ...costBeside(name, ms, 'Node', nodeMs), times: ms / nodeMs });
+    if (encodings.includes(one))
+      ofEncodings.push(costBeside(name, ms, 'TextEncoder and TextDecoder', codersMs));
   }
+  const slowest = besideNode.toSorted((a, b) => b.times - a.times).slice(0, SLOWEST);
+  return {
+    workload: `The encodings of Buffer, and the ${slowest.length} of ${besideNode.length} cases that are furthest from Node.`,
+    tables: [comparisonTable('Shortest ms', [...ofEncodings, ...slowest])],
+  };
 }

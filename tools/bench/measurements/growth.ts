@@ -20,6 +20,7 @@ const LEVELS = [
   'multi-key-causal',
   'causal',
   'causal-cut',
+  'serializable',
 ] as const;
 const ROWS = 10;
 const ITEMS = 1_000;

@@ -7,7 +7,7 @@
  */
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { ConsistencyLevel } from '@stormglass/core';
+import { type ConsistencyLevel, DEFAULT_LEVEL } from '@stormglass/core';
 import { ApiClient } from '../harness/api-client.ts';
 import { descendantsOf } from '../harness/process-tree.ts';
 import { cpuNs } from '../harness/process-usage.ts';
@@ -37,9 +37,9 @@ interface Case {
 }
 
 const cases: readonly Case[] = [
-  { name: 'one caller', consistency: 'lww', callers: 1, also: [] },
+  { name: 'one caller', consistency: DEFAULT_LEVEL, callers: 1, also: [] },
   { name: '8 callers, causal', consistency: 'causal', callers: 8, also: [] },
-  { name: 'with three puts', consistency: 'lww', callers: 1, also: ['a', 'b', 'c'] },
+  { name: 'with three puts', consistency: DEFAULT_LEVEL, callers: 1, also: ['a', 'b', 'c'] },
 ];
 
 class Merger {

@@ -19,7 +19,7 @@ const api = new ApiClient(String(workerData));
 const requests = {
   server: () => unwrap(getFunction(api.client, 'square')),
   call: () => api.invokeFunction('square', { x: 5 }),
-  write: () => api.invokeFunction('replace', { key: 'neighbour' }, { consistency: 'causal' }),
+  write: () => api.invokeFunction('replace', { key: 'neighbour' }),
 };
 for (const request of Object.values(requests)) {
   for (let n = 0; n < WARM_UP_REQUESTS; n += 1) await request();

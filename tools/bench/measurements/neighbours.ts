@@ -4,7 +4,7 @@
  * the server answers alone, a call of a small function, and a call that gets and puts a key.
  *
  *     npm run bench -- neighbours 10,000 keys     only the loads whose name has these words
- *     npm run bench -- neighbours --level lww     the level of the load; default causal
+ *     npm run bench -- neighbours --level lww     the level of the load; default serializable
  *     npm run bench -- neighbours --against DIR   each load also on the server of another checkout
  */
 import { once } from 'node:events';
@@ -13,7 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { type InvocationResult, ProblemError } from '@stormglass/client';
-import { allLevels, type ConsistencyLevel } from '@stormglass/core';
+import { allLevels, type ConsistencyLevel, DEFAULT_LEVEL } from '@stormglass/core';
 import { ApiClient, hasStatus } from '../harness/api-client.ts';
 import type { NeighbourTimes } from './neighbour-main.ts';
 import { startStormglass } from '../harness/servers.ts';
@@ -55,7 +55,7 @@ interface Caller {
 
 interface Load {
   readonly name: string;
-  /** Whether docs/results/performance.md has its figures. */
+  /** Whether docs/results/evaluation.md has its figures. */
   readonly isQuoted?: boolean;
   /** Runs before the measurement starts. */
   readonly prepare?: (caller: Caller) => Promise<unknown>;
@@ -166,6 +166,7 @@ const loads: readonly Load[] = [
   },
   {
     name: 'one caller moves 10 MB',
+    isQuoted: true,
     run: ({ api, invoke }) =>
       repeat(6, async (n) => {
         const value = String(n).repeat(10 * MB);
@@ -297,7 +298,7 @@ async function measureLoad(
 export async function measureQuotedNeighbours(): Promise<NeighbourWaits[]> {
   const all: NeighbourWaits[] = [];
   printHead();
-  for (const load of loads) if (load.isQuoted) all.push(await measureLoad(load, 'causal'));
+  for (const load of loads) if (load.isQuoted) all.push(await measureLoad(load, DEFAULT_LEVEL));
   return all;
 }
 
@@ -305,7 +306,7 @@ export async function measureNeighbours(args: readonly string[]): Promise<void> 
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
-    options: { level: { type: 'string', default: 'causal' }, against: { type: 'string' } },
+    options: { level: { type: 'string', default: DEFAULT_LEVEL }, against: { type: 'string' } },
   });
   const level = allLevels.find((candidate) => candidate === values.level);
   if (level === undefined) throw new Error(`--level takes one of ${allLevels.join(', ')}.`);

@@ -54,7 +54,7 @@ interface Comparison {
   readonly warmUpCalls?: number;
   /** The minimum number of measured calls, for costs that may grow with use. */
   readonly callsMin?: number;
-  /** Whether docs/results/performance.md does without it. */
+  /** Whether docs/results/evaluation.md does without it. */
   readonly isExtra?: boolean;
 }
 
@@ -146,7 +146,7 @@ const comparisons: readonly Comparison[] = [
     name: PEER_CASES.puts,
     clients: 32,
     request: storedComposition(),
-    beside: [besideObjects(storedComposition())],
+    beside: [besideObjects(storedComposition()), besideItself('lww', storedComposition(lww))],
     result: 25,
   },
   {
@@ -426,7 +426,7 @@ async function compareAll(
   return { ratios, leftOut: [...leftOut] };
 }
 
-/** The comparisons of docs/results/performance.md, each for the same short time. */
+/** The comparisons of docs/results/evaluation.md, each for the same short time. */
 export const measureQuotedRatios = (quick: boolean): Promise<Ratios> =>
   compareAll(
     comparisons

@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- retwis`: Retwis, a small social network, at `causal` beside `lww`. People follow
+ * `npm run bench -- retwis`: Retwis, a small social network, at three levels. People follow
  * 50 others, some of whom everybody follows (zipf 1.5); one request in ten writes a post, the others read
  * a timeline. Half of the people continue their session with every request.
  *
@@ -37,7 +37,7 @@ function readOptions(args: readonly string[]) {
       seconds: { type: 'string', default: '40' },
       clients: { type: 'string', default: '8' },
       quarters: { type: 'string', default: '4' },
-      levels: { type: 'string', default: 'lww,causal' },
+      levels: { type: 'string', default: 'serializable,causal,lww' },
       trace: { type: 'string', default: 'full' },
       checkout: { type: 'string' },
       'warm-up-calls': { type: 'string', default: String(WARM_UP_CALLS.small) },

@@ -3,9 +3,11 @@
  */
 import { triggerDetail } from '@stormglass/contract';
 import { putTrigger, unwrap } from '@stormglass/client';
-import { ApiClient } from '../harness/api-client.ts';
-import { costOf, printRatio } from '../harness/cost-of.ts';
-import { startStormglass } from '../harness/servers.ts';
+import { costOf } from '../harness/cost-of.ts';
+import type { Result } from '../harness/benchmark.ts';
+import type { Context } from '../harness/context.ts';
+import { type Compared, comparisonTable, costBeside } from '../report/comparison.ts';
+import { figure } from '../report/wording.ts';
 
 const ROUNDS = 5;
 
@@ -39,30 +41,33 @@ const cases = [
   },
 ] as const;
 
-export async function measureStreams([count = '10000']: readonly string[]): Promise<void> {
-  const server = await startStormglass();
-  const api = new ApiClient(server.url);
-  try {
-    for (const [index, { name, source, ...options }] of cases.entries()) {
-      const path = `rows${index}`;
-      await api.putFunction(path, source, { ...options, timeoutMs: 60_000 });
-      const http = { method: 'GET', path: `/${path}`, auth: 'none', stream: true } as const;
-      const trigger = await unwrap(putTrigger(api.client, path, { function: path, http }));
-      const { url = '' } = triggerDetail.parse(trigger);
-      const stream = async (step: number): Promise<void> => {
-        const body = await (await fetch(`${url}?count=${count}&step=${step}`)).text();
-        if (body.match(/row,/gu)?.length !== Number(count)) throw new Error(body.slice(-300));
-      };
-      let [singlyMs, chunkedMs] = [0, 0];
-      for (const step of [100, 1]) await stream(step);
-      for (let round = 0; round < ROUNDS; round += 1) {
-        singlyMs += (await costOf(server, () => stream(1))).cpuMs / ROUNDS;
-        chunkedMs += (await costOf(server, () => stream(100))).cpuMs / ROUNDS;
-      }
-      printRatio(`${name}, rows singly`, singlyMs, 'in chunks of 100', chunkedMs);
+export async function measureStreams(
+  context: Context,
+  [count = '10000']: readonly string[],
+): Promise<Result> {
+  const server = await context.stormglass();
+  const api = context.clientOf(server);
+  const costs: Compared[] = [];
+  for (const [index, { name, source, ...options }] of cases.entries()) {
+    const path = `rows${index}`;
+    await api.putFunction(path, source, { ...options, timeoutMs: 60_000 });
+    const http = { method: 'GET', path: `/${path}`, auth: 'none', stream: true } as const;
+    const trigger = await unwrap(putTrigger(api.client, path, { function: path, http }));
+    const { url = '' } = triggerDetail.parse(trigger);
+    const stream = async (step: number): Promise<void> => {
+      const body = await (await fetch(`${url}?count=${count}&step=${step}`)).text();
+      if (body.match(/row,/gu)?.length !== Number(count)) throw new Error(body.slice(-300));
+    };
+    let [singlyMs, chunkedMs] = [0, 0];
+    for (const step of [100, 1]) await stream(step);
+    for (let round = 0; round < ROUNDS; round += 1) {
+      singlyMs += (await costOf(server, () => stream(1))).cpuMs / ROUNDS;
+      chunkedMs += (await costOf(server, () => stream(100))).cpuMs / ROUNDS;
     }
-  } finally {
-    await api.close();
-    await server.dispose();
+    costs.push(costBeside(name, singlyMs, 'in chunks of 100', chunkedMs));
   }
+  return {
+    workload: `An endpoint streams ${figure(Number(count))} rows singly.`,
+    tables: [comparisonTable('CPU ms', costs)],
+  };
 }

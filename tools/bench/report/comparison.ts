@@ -1,5 +1,5 @@
 /** The table that sets Stormglass's figures beside those of others. */
-import type { Table } from '../harness/evaluation.ts';
+import type { Table } from '../harness/benchmark.ts';
 import { ABSENT, figure, ratio } from './wording.ts';
 
 export interface Entry {
@@ -29,4 +29,16 @@ export const comparisonTable = (unit: string, cases: readonly Compared[]): Table
           ratio(value, other.value),
         ]),
   ),
+});
+
+/** A cost in ms, beside that of one baseline. */
+export const costBeside = (
+  name: string,
+  ms: number,
+  baseline: string,
+  baselineMs: number,
+): Compared => ({
+  name,
+  value: ms,
+  beside: [{ name: baseline, value: baselineMs }],
 });

@@ -1,12 +1,8 @@
 /** The parts of the manual that a command writes, each between two marks. */
-import { metadataOf, type Part, type Report } from './report.ts';
 import { ABSENT } from './wording.ts';
 
 export const bullets = (items: readonly string[]): string =>
   items.map((item) => `- ${item}`).join('\n');
-
-export const metadataList = (report: Report<Part>): string =>
-  bullets(metadataOf(report).map(([label, text]) => `**${label}:** ${text}`));
 
 const isFigure = (cell = ''): boolean => cell === '' || cell === ABSENT || /^\d/u.test(cell);
 
@@ -17,9 +13,9 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   return [lineOf(head), `|${rule.join('|')}|`, ...rows.map(lineOf)].join('\n');
 }
 
-/** Replaces the text between `<!-- NAME … -->` and `<!-- end of NAME -->`. Throws if a mark is missing. */
+/** Replaces the text between `<!-- NAME -->` and `<!-- end of NAME -->`. Throws if a mark is missing. */
 export function withBlock(page: string, name: string, paragraphs: readonly string[]): string {
-  const block = new RegExp(`(?<=<!-- ${name}\\b[^\\n]*-->\\n).*(?=<!-- end of ${name} -->)`, 'su');
+  const block = new RegExp(`(?<=<!-- ${name} -->\\n).*(?=<!-- end of ${name} -->)`, 'su');
   if (!block.test(page))
     throw new Error(`The page lacks <!-- ${name} --> or <!-- end of ${name} -->.`);
   return page.replace(block, () => `\n${paragraphs.filter(Boolean).join('\n\n')}\n\n`);

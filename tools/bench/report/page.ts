@@ -1,6 +1,6 @@
 /** `evaluation.html`: one file, without scripts, that loads nothing. */
 import { drawPlot } from './draw-plot.ts';
-import type { Table } from '../harness/evaluation.ts';
+import type { Table } from '../harness/benchmark.ts';
 import type { Plot } from '../harness/plot.ts';
 import { colours } from './palette.ts';
 import { describePlot, type Layout } from './plot-spec.ts';
@@ -66,14 +66,15 @@ async function bodyOf(section: Section): Promise<string> {
     .map(({ name, reason }) => problem(`${name} is left out`, reason))
     .join('');
   if (section.status === 'failed')
-    return problem('This evaluation failed', section.reason) + leftOut;
-  const { workload, tables = [], caveat, plots, differences } = section.result;
+    return problem('This benchmark failed', section.reason) + leftOut;
+  const { workload = '', tables = [], caveat, plots = [], differences = [] } = section.result;
   const figures = await Promise.all(plots.map((plot) => figureOf(plot, ['wide', 'narrow'])));
   const items = [...differences, ...warmUpsText(section.warmUps), ...refusalsText(section.refusals)]
     .map((difference) => `<li>${escaped(difference)}</li>`)
     .join('');
   return `
-<p>${escaped(workload)}</p>${leftOut}${tables.map(tableOf).join('')}
+<p>At ${section.level} unless a row names a level. ${escaped(workload)} ${escaped(section.conditions ?? '')}</p>
+${leftOut}${tables.map(tableOf).join('')}
 ${caveat === undefined ? '' : `<p class="note">${escaped(caveat)}</p>`}
 <div class="columns">
 <div>${figures.join('')}${firstCallsTables(section.warmUps).map(tableOf).join('')}
@@ -103,8 +104,8 @@ export async function renderPage(report: Report): Promise<string> {
 <style>${style}</style>
 <main>
 <h1>Stormglass: evaluation</h1>
-<p>The evaluations of Cloudburst and Anna, and four of our own, run on Stormglass and on other systems by
-<code>npm run evaluate</code>. Clients and servers share one machine. Contestants take turns after a warm-up,
+<p>Benchmarks of Stormglass and of other systems, among them the evaluations of Cloudburst and Anna.
+Clients and servers share one machine. Contestants take turns after a warm-up,
 and their answers are checked. The published figures come from far larger machines and clusters, so compare
 only their ratios with these.</p>
 <dl>${metadata.join('')}</dl>

@@ -1,6 +1,6 @@
 /** The warm-ups of an evaluation, as its page states them. */
 import type { WarmedUp } from '../harness/context.ts';
-import type { Table } from '../harness/evaluation.ts';
+import type { Table } from '../harness/benchmark.ts';
 import { FIRST_CALLS } from '../harness/warm-up.ts';
 import { figure, listOf } from './wording.ts';
 

@@ -1,6 +1,6 @@
 /**
  * `npm run metadata`: runs the anomaly table's workload and prints the size of version metadata
- * (docs/results/performance.md).
+ * (docs/results/evaluation.md).
  */
 import { parseArgs } from 'node:util';
 import { must } from '@stormglass/core';

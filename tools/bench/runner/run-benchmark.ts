@@ -1,10 +1,10 @@
-/** Runs one evaluation, and tells the console about it. */
+/** Runs one benchmark, and tells the console about it. */
 import { once } from 'node:events';
 import { Context, reasonOf } from '../harness/context.ts';
-import type { Evaluation } from '../harness/evaluation.ts';
+import type { Benchmark } from '../harness/benchmark.ts';
 import { refusalsSoFar } from '../harness/until-taken.ts';
 import { table } from '../report/markdown.ts';
-import type { Outcome, Section } from '../report/report.ts';
+import { aboutOf, type Outcome, type Section } from '../report/report.ts';
 import { firstCallsTables } from '../report/warm-ups.ts';
 import { refusalsText } from '../report/wording.ts';
 
@@ -12,14 +12,16 @@ const PROGRESS_INTERVAL_MS = 15_000;
 
 interface How {
   readonly quick: boolean;
+  /** The options of the benchmark itself. */
+  readonly args?: readonly string[];
   readonly signal: AbortSignal;
   readonly print: (line: string) => void;
 }
 
 /** Once `signal` aborts, it cleans up and resolves to `undefined`. */
-export async function runEvaluation(
-  { run, ...about }: Evaluation,
-  { quick, signal, print }: How,
+export async function runBenchmark(
+  benchmark: Benchmark,
+  { quick, args = [], signal, print }: How,
 ): Promise<Section | undefined> {
   const interrupted = once(signal, 'abort').then(() => undefined);
   const start = performance.now();
@@ -31,7 +33,7 @@ export async function runEvaluation(
   };
   const context = new Context(quick, progress);
   const refusalsBefore = refusalsSoFar();
-  const running = run(context).then(
+  const running = benchmark.run(context, args).then(
     (result): Outcome => ({ status: 'measured', result }),
     (error: unknown): Outcome => ({ status: 'failed', reason: reasonOf(error) }),
   );
@@ -48,5 +50,5 @@ export async function runEvaluation(
   }
   const refusals = refusalsSoFar() - refusalsBefore;
   for (const sentence of refusalsText(refusals)) print(sentence);
-  return { ...about, ...outcome, seconds: seconds(), refusals, leftOut, warmUps };
+  return { ...aboutOf(benchmark), ...outcome, seconds: seconds(), refusals, leftOut, warmUps };
 }
