@@ -729,14 +729,34 @@ describe.skipIf(isSkipped).each(['def', 'async def'])(
       });
       await f.result({ last: 0 });
       const sent = Object.groupBy(f.requests, (request) => request.chunk?.kind);
-      expect(sent.event.map(({ chunk }) => Number(chunk.value))).toEqual([
-        ...Array(5000).keys(),
-        1,
-      ]);
+      expect(
+        sent.event.flatMap(({ chunk }) => [chunk.value, ...(chunk.more ?? [])]).map(Number),
+      ).toEqual([...Array(5000).keys(), 1]);
       expect(sent.drain.length).toBeLessThan(2500);
+      expect(sent.event.length).toBeLessThan(2500);
       f.keys.clear();
       expect((await f.failure({ last: 100 })).detail).toContain('1267650600228229401496703205376');
       expect(f.keys.size).toBe(0);
+    });
+
+    test('sends the last values of a burst while it blocks', async () => {
+      const blocking = `import time
+${keyword} main():
+    for n in range(500): yield {"n": n, "text": "ü\\0"}
+    yield "last"
+    time.sleep(1000)`;
+      using f = start(blocking, {
+        answer: ({ type }) => (type === 'chunk' ? values(true) : undefined),
+      });
+      void f.result().catch(() => undefined);
+      const sent = () =>
+        f.requests.flatMap(({ chunk }) =>
+          chunk?.kind === 'event' ? [chunk.value, ...(chunk.more ?? [])] : [],
+        );
+      await expect.poll(() => sent().at(-1), { timeout: slow.timeout }).toBe('"last"');
+      expect(sent().slice(0, -1)).toEqual(
+        Array.from({ length: 500 }, (_, n) => JSON.stringify({ n, text: 'ü\0' })),
+      );
     });
 
     const asBody = `${keyword} rows(cloud, last):

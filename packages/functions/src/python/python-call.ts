@@ -128,7 +128,7 @@ export class PythonCall {
     if (this.#hasEnded) return;
     if (type === 'ask') this.#onAsk(fields, changed);
     else if (type === 'ask-at') this.#onAsk(fields.slice(1), changed, lineOf(fields[0]));
-    else if (type === 'yield' || type === 'write') this.#onPart(type, fields[0], changed);
+    else if (type === 'yield' || type === 'write') this.#onParts(type, fields, changed);
     else if (type === 'log') this.#onLog(fields[0], fields[1]);
     else if (type === 'sources') this.#onSources(fields[0], fields[1]);
     else if (type === 'close') this.#fetches?.close(Number(fields[0]));
@@ -226,20 +226,26 @@ export class PythonCall {
     act();
   }
 
-  /** Takes a generator's value, or a part of a response's body. */
-  #onPart(type: 'yield' | 'write', given: unknown, changed: string | undefined): void {
+  /** Takes a generator's values, or parts of a response's body. Those before a refused one are still sent. */
+  #onParts(type: 'yield' | 'write', given: readonly unknown[], changed: string | undefined): void {
     if (this.#partError !== undefined || this.#isPartDeclined) return;
-    let chunk: Chunk | undefined;
+    const texts: string[] = [];
     try {
       refuseRounded(changed);
-      chunk =
-        type === 'yield'
-          ? this.#eventOf(given)
-          : { kind: 'bytes', base64: String(Object(given).$bytes) };
+      for (const part of given) {
+        const text = type === 'yield' ? this.#eventOf(part) : String(Object(part).$bytes);
+        if (text !== undefined) texts.push(text);
+      }
     } catch (error) {
       this.#partError = { error };
     }
-    if (chunk === undefined) return;
+    const first = texts.shift();
+    if (first === undefined) return;
+    const more = texts.length > 0 && { more: texts };
+    const chunk: Chunk =
+      type === 'yield'
+        ? { kind: 'event', value: first, ...more }
+        : { kind: 'bytes', base64: first, ...more };
     this.#options.listener.request({ type: 'chunk', chunk }, (reply) => {
       if (reply.status === 'refused')
         this.#partError ??= { error: refusal(reply.failure.type, reply.failure.detail) };
@@ -261,9 +267,9 @@ export class PythonCall {
   }
 
   /** Collects the value instead if the call does not stream. */
-  #eventOf(yielded: unknown): Chunk | undefined {
+  #eventOf(yielded: unknown): string | undefined {
     const value = encode('A yielded value', yielded) ?? 'null';
-    if (this.#yielded === undefined) return { kind: 'event', value };
+    if (this.#yielded === undefined) return value;
     this.#yielded.length += value.length + 1;
     if (this.#yielded.length > VALUE_LENGTH_MAX)
       throw refusal('value-too-large', 'The list of the yielded values is larger than 16 MB.');

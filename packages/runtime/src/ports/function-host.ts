@@ -53,10 +53,15 @@ export type Chunk =
   /**
    * A generator's value, or a part of a response's body. A reply of `false` means that the caller has hung
    * up: the call then ends the generator or cancels the stream, and returns. Once a call has streamed, its
-   * result is ignored.
+   * result is ignored. A second value `ahead` in the reply means that the part is still under way, so that
+   * the host may collect the next ones, and pass them as `more`.
    */
-  | { readonly kind: 'event'; readonly value: EncodedValue }
-  | { readonly kind: 'bytes'; readonly base64: string }
+  | {
+      readonly kind: 'event';
+      readonly value: EncodedValue;
+      readonly more?: readonly EncodedValue[];
+    }
+  | { readonly kind: 'bytes'; readonly base64: string; readonly more?: readonly string[] }
   /**
    * Answered like those two, once all of them have been sent. Their own replies may come before that, so a
    * call sends this before it ends.

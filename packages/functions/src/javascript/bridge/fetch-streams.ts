@@ -24,6 +24,7 @@ import {
 import { sendChunk } from './generators.ts';
 import { cancelAtHangUp, signalOfCall } from './hang-up.ts';
 import { currentSlot, sendRequest, settle, writeLine } from './host.ts';
+import { partSender } from './stream-parts.ts';
 
 interface OpenFetch {
   readonly slot: number;
@@ -82,14 +83,15 @@ async function streamResponse(response: Response, slot: number): Promise<void> {
   };
   // A stream may be silent for long, and its next chunk would tell of a hang-up too late.
   cancelAtHangUp(slot, cancel);
+  const sender = partSender(slot, 'bytes');
   try {
     for (let next = await reader.read(); !next.done; next = await reader.read()) {
       const chunk: unknown = next.value;
       checkChunk(chunk);
-      if (!(await sendChunk(slot, 'bytes', toBase64(chunk)))) await cancel();
+      if (!(await sender.send(toBase64(chunk)))) await cancel();
     }
   } finally {
-    await sendChunk(slot, 'drain');
+    await sender.drain();
   }
   settle(slot, 'closed');
   await cancelled;

@@ -3,9 +3,9 @@
  */
 import { decode } from './decode.ts';
 import { encode } from './encode.ts';
-import { noteChunk } from './hang-up.ts';
 import { sendRequest } from './host.ts';
 import { apply, asArray, getPrototypeOf, isPrototypeOf, list } from './primordials.ts';
+import { partSender } from './stream-parts.ts';
 
 type Step = (value?: unknown) => IteratorResult<unknown> | Promise<IteratorResult<unknown>>;
 
@@ -22,20 +22,18 @@ export const isGenerator = (value: unknown): boolean =>
   (isPrototypeOf(ASYNC.prototype, value) || isPrototypeOf(SYNC.prototype, value));
 
 /** Resolves with whether the call streams, and its caller still listens. */
-export function sendChunk(
+export const sendChunk = (
   slot: number,
-  kind: 'open' | 'event' | 'bytes' | 'drain' | 'response',
+  kind: 'open' | 'response',
   text?: string,
-): Promise<boolean> {
-  if (kind === 'event' || kind === 'bytes') noteChunk(slot);
-  return sendRequest(slot, 'chunk', [kind, text], (_tag, texts) => texts[0] === 'true');
-}
+): Promise<boolean> =>
+  sendRequest(slot, 'chunk', [kind, text], (_tag, texts) => texts[0] === 'true');
 
 /** Resolves with the values that were not sent. */
 export async function runGenerator(slot: number, generator: unknown): Promise<unknown[]> {
   const { next, end } = isPrototypeOf(ASYNC.prototype, generator) ? ASYNC : SYNC;
   const opened = await sendRequest(slot, 'chunk', ['open'], (_tag, texts) => texts[0]);
-  const isStreamed = opened === 'true';
+  const sender = opened === 'true' ? partSender(slot, 'event') : undefined;
   let isWanted = opened !== 'null';
   const values = list<unknown>();
   try {
@@ -44,11 +42,11 @@ export async function runGenerator(slot: number, generator: unknown): Promise<un
       if (step.done === true) break;
       // Encoded immediately, since the generator may later change the value.
       const text = encode('A yielded value', step.value) ?? 'null';
-      if (isStreamed) isWanted = await sendChunk(slot, 'event', text);
-      else values[values.length] = decode(text);
+      if (sender === undefined) values[values.length] = decode(text);
+      else isWanted = await sender.send(text);
     }
   } finally {
-    if (isStreamed) await sendChunk(slot, 'drain');
+    if (sender !== undefined) await sender.drain();
     // A `finally` block may yield too, and the rest of it must still run.
     let step = await apply(end, generator, []);
     while (step.done !== true) step = await apply(next, generator, []);

@@ -3,17 +3,21 @@
 from __future__ import annotations
 
 import binascii
+import re
 import sys
 import time
 from collections.abc import Awaitable
+from json.encoder import encode_basestring_ascii
 from types import AsyncGeneratorType, GeneratorType
 from typing import TYPE_CHECKING, Any, Callable
 
+from . import values
 from .cloud import values_of
 from .errors import CloudError
 
 if TYPE_CHECKING:
     from asyncio import AbstractEventLoop
+    from threading import Timer
 
     from .left_work import LeftWork
     from .wire import Wire
@@ -24,6 +28,11 @@ _AHEAD_BYTES_MAX = 64 * 1024
 _AHEAD_SECONDS_MAX = 0.01
 # It waits for each of its first parts. The run may still restart before the very first.
 _AWAITED_PARTS = 8
+# While it runs ahead, the short parts of this time go to the worker in one frame.
+_HELD_SECONDS_MAX = 0.002
+_HELD_BYTES_MAX = 2048
+# The worker refuses a whole frame for an integer that JavaScript would round.
+_LONG_INTEGER = re.compile(r"\d{16}")
 
 # One for all calls, since the locks and queues in a module's variables belong to a loop.
 _loop: AbstractEventLoop | None = None
@@ -80,7 +89,7 @@ def _answer(wire: Wire, *request: object) -> Any:
 
 
 class _Sender:
-    """Passes each part to the worker immediately, and waits for the worker only now and then."""
+    """Passes the parts to the worker, and waits for the worker only now and then."""
 
     def __init__(self, wire: Wire, kind: str) -> None:
         self._wire = wire
@@ -88,21 +97,63 @@ class _Sender:
         self._count = 0
         self._ahead_bytes = 0
         self._deadline = 0.0
+        self._may_hold = False
+        self._timers: list[Timer] = []
 
     def send(self, part: object) -> bool:
         """Returns whether the caller still listens, as far as that is known."""
-        self._ahead_bytes += self._wire.send(self._kind, part)
+        size = (self._may_hold and self._hold(part)) or self._wire.send(self._kind, part)
+        self._ahead_bytes += size
         self._count += 1
-        may_go_on = self._count > _AWAITED_PARTS and self._ahead_bytes < _AHEAD_BYTES_MAX
-        return (may_go_on and time.monotonic() < self._deadline) or self.wait()
+        may_go_on = (
+            self._count > _AWAITED_PARTS
+            and self._ahead_bytes < _AHEAD_BYTES_MAX
+            and time.monotonic() < self._deadline
+        )
+        self._may_hold = may_go_on and size < _HELD_BYTES_MAX
+        return may_go_on or self.wait()
 
     def wait(self) -> bool:
         if self._ahead_bytes == 0:
             return True
         self._ahead_bytes = 0
+        # A thread that outlived its call would cost the instance.
+        while self._timers:
+            timer = self._timers.pop()
+            timer.cancel()
+            timer.join()
         is_open = _answer(self._wire, "drain")
         self._deadline = time.monotonic() + _AHEAD_SECONDS_MAX
         return is_open
+
+    def _hold(self, part: Any) -> int:
+        """Returns the size of the part, or 0 if it needs a frame of its own."""
+        if part.__class__ is str:
+            text = encode_basestring_ascii(part)
+        elif part.__class__ is bytes:
+            text = f'{{"$bytes":"{binascii.b2a_base64(part, newline=False).decode()}"}}'
+        else:
+            text = values.dumps(("", part), in_frame=True)[4:-1]
+            if _LONG_INTEGER.search(text):
+                return 0
+        if len(text) >= _HELD_BYTES_MAX:
+            return 0
+        if self._wire.hold(self._kind, text):
+            self._send_soon()
+        return len(text) + 1
+
+    def _send_soon(self) -> None:
+        """The generator may block before its next part, so another thread sends the held ones."""
+        import threading
+
+        timer = threading.Timer(_HELD_SECONDS_MAX, self._wire.send)
+        timer.daemon = True
+        try:
+            timer.start()
+            self._timers.append(timer)
+        except RuntimeError:
+            # The function has used up its threads.
+            self._wire.send()
 
 
 def _bytes_of(part: object) -> bytes:

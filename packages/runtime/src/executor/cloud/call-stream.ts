@@ -37,6 +37,7 @@ const TOO_LARGE: Failure = {
 
 const NO_EVENT = { kind: 'event', value: 'null' } as const;
 const NO_BYTES = { kind: 'bytes', base64: '' } as const;
+const AHEAD: CloudReply = { status: 'values', values: ['true', 'ahead'] };
 const NOT_WANTED: CloudReply = { status: 'values', values: ['null'] };
 
 const answer = (reply: Reply, yes: boolean): void =>
@@ -150,19 +151,21 @@ export class CallStream implements Streaming {
 
   #sendPart(chunk: Exclude<SentChunk, { kind: 'response' }>, reply: Reply): void {
     const isEvent = chunk.kind === 'event';
-    const size = isEvent ? utf8BytesOf(chunk.value) : bytesOfBase64(chunk.base64);
+    const texts = [isEvent ? chunk.value : chunk.base64, ...(chunk.more ?? [])];
+    const sizeOf = isEvent ? utf8BytesOf : bytesOfBase64;
+    const size = texts.reduce((sum, text) => sum + sizeOf(text), 0);
     if (size > CHUNK_BYTES_MAX) {
       reply({ status: 'refused', failure: TOO_LARGE });
       return;
     }
-    const part = isEvent
-      ? { text: chunk.value, bytes: size + EVENT_FRAME_BYTES }
-      : { text: chunk.base64, bytes: size };
-    this.#queue.add(part, (isOpen) => answer(reply, isOpen));
+    const bytes = size + (isEvent ? EVENT_FRAME_BYTES * texts.length : 0);
+    this.#queue.add({ texts, bytes }, (isOpen, isAhead) =>
+      isAhead === true ? reply(AHEAD) : answer(reply, isOpen),
+    );
   }
 
   #sendParts(parts: readonly Part[], then: (isOpen: boolean) => void): void {
-    const [text = '', ...rest] = parts.map((part) => part.text);
+    const [text = '', ...rest] = parts.flatMap(({ texts }) => texts);
     const more = rest.length > 0 ? rest : undefined;
     const chunk: SentChunk =
       this.#format === 'event'

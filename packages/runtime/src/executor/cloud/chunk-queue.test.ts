@@ -9,7 +9,7 @@ function stream(count: number, { bytes = 10, stepUs = 1 } = {}) {
   const queue = new ChunkQueue(
     () => nowUs,
     (parts, then) => {
-      messages.push(parts.map(({ text }) => text));
+      messages.push(parts.flatMap(({ texts }) => texts));
       unanswered.push(then);
     },
   );
@@ -18,7 +18,7 @@ function stream(count: number, { bytes = 10, stepUs = 1 } = {}) {
     while (state.isOpen && !state.isWaiting && state.added < count) {
       nowUs += stepUs;
       state.isWaiting = true;
-      queue.add({ text: String(state.added++), bytes }, (isOpen) =>
+      queue.add({ texts: [String(state.added++)], bytes }, (isOpen) =>
         Object.assign(state, { isOpen, isWaiting: false }),
       );
     }
@@ -90,6 +90,6 @@ test('a host that ignores the replies is refused at 1 MB', () => {
   );
   let refused = 0;
   for (let at = 0; at < 10; at += 1)
-    queue.add({ text: '', bytes: 2 ** 18 }, (isOpen) => (refused += Number(!isOpen)));
+    queue.add({ texts: [''], bytes: 2 ** 18 }, (isOpen) => (refused += Number(!isOpen)));
   expect(refused).toBe(6);
 });

@@ -22,15 +22,18 @@ const QUICK_STEPS_MIN = 8;
 /** A slow step cancels eight quick ones. So a long burst survives a pause of the process, but not several. */
 const QUICK_STEPS_MAX = 2 * QUICK_STEPS_MIN;
 
+/** One chunk, or several that a host has passed together. */
 export interface Part {
-  readonly text: string;
+  readonly texts: readonly string[];
   /** The bytes that the part adds to the response. */
   readonly bytes: number;
 }
 
-/** `isOpen` is false once the caller has hung up. */
-type Then = (isOpen: boolean) => void;
+/** `isOpen` is false once the caller has hung up. `isAhead` is set while the part is still unsent. */
+type Then = (isOpen: boolean, isAhead?: true) => void;
 type Send = (parts: readonly Part[], then: Then) => void;
+
+const weightOf = ({ texts, bytes }: Part): number => bytes + ENTRY_BYTES * texts.length;
 
 export class ChunkQueue {
   /** A message awaits its answer. */
@@ -68,7 +71,7 @@ export class ChunkQueue {
       ? Math.min(this.#quickSteps + 1, QUICK_STEPS_MAX)
       : Math.max(this.#quickSteps - QUICK_STEPS_MIN, 0);
     this.#parts.push(part);
-    this.#unsentBytes += part.bytes + ENTRY_BYTES;
+    this.#unsentBytes += weightOf(part);
     const runsAhead =
       this.#mayRunAhead &&
       isQuick &&
@@ -78,7 +81,7 @@ export class ChunkQueue {
     if (runsAhead) this.#resumedUs = nowUs;
     else this.#waiting.push(then);
     if (!this.isSending) this.#sendQueued();
-    if (runsAhead) then(true);
+    if (runsAhead) then(true, true);
   }
 
   /** Calls `then` when every chunk has been sent, or the caller has hung up. Only one may wait at a time. */
@@ -102,7 +105,7 @@ export class ChunkQueue {
     this.isSending = true;
     this.#sentUs = this.#nowUs();
     this.#send(parts, (isOpen) => {
-      this.#unsentBytes -= parts.reduce((sum, { bytes }) => sum + bytes + ENTRY_BYTES, 0);
+      this.#unsentBytes -= parts.reduce((sum, part) => sum + weightOf(part), 0);
       if (isOpen && this.#parts.length > 0) this.#sendQueued();
       else this.#release(isOpen);
     });

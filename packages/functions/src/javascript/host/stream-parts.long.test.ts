@@ -1,0 +1,67 @@
+import type { Chunk, CloudReply, Outcome } from '@stormglass/runtime';
+import { afterAll, expect, test } from 'vitest';
+import { planFunction } from './analyze-function.ts';
+import { createIsolateHost } from './isolate-host.ts';
+
+const host = createIsolateHost();
+afterAll(() => host.close());
+let version = 0;
+
+/** Runs a generator that may always run ahead. A round trip ends when the isolate has been left. */
+async function stream(body: string, { isOpen = true } = {}) {
+  version += 1;
+  const source = `export default async function* (cloud) { ${body} }`;
+  const planned = planFunction({ name: 'f', source, version });
+  if (!planned.ok) throw new Error(planned.failure.detail);
+  const crossings: string[][] = [];
+  /** How many values had crossed when the function was woken from each sleep. */
+  const atWakes: number[] = [];
+  const onChunk = (chunk: Chunk, reply: (reply: CloudReply) => void): void => {
+    if (chunk.kind === 'event') crossings.push([chunk.value, ...(chunk.more ?? [])]);
+    if (chunk.kind === 'drain') setImmediate(reply, { status: 'values', values: [String(isOpen)] });
+    else reply({ status: 'values', values: ['true', 'ahead'] });
+  };
+  const outcome = await new Promise<Outcome>((finished) =>
+    host.start(
+      { id: String(version), definition: planned.value.definition, arguments: [] },
+      {
+        request(request, reply) {
+          if (request.type === 'chunk') return onChunk(request.chunk, reply);
+          return void expect
+            .poll(() => crossings.flat().at(-1))
+            .toBe('"last"')
+            .then(() => {
+              atWakes.push(crossings.flat().length);
+              return reply({ status: 'done' });
+            });
+        },
+        log() {},
+        finished,
+      },
+    ),
+  );
+  return { outcome, crossings, atWakes };
+}
+
+const ROWS = 'for (let row = 0; row < 10_000; row += 1) yield row;';
+const rows = Array.from({ length: 10_000 }, (_, row) => String(row));
+
+test.each([
+  ['returns', '', 'returned'],
+  ['throws', 'throw new Error("no")', 'failed'],
+])('quick rows cross together, and all before the generator %s', async (_how, end, status) => {
+  const { outcome, crossings } = await stream(`${ROWS} ${end}`);
+  expect([outcome.status, crossings.flat()]).toEqual([status, rows]);
+  expect(crossings.length).toBeLessThan(2_500);
+  expect(Math.max(...crossings.map((texts) => texts.join().length))).toBeLessThanOrEqual(4_096);
+});
+
+test('the last rows of a burst cross while the generator waits', async () => {
+  const { atWakes } = await stream(`${ROWS} yield 'a\\0b'; yield 'last'; await cloud.sleep(1);`);
+  expect(atWakes).toEqual([10_002]);
+});
+
+test('a hang-up at the end of a round trip ends the generator', async () => {
+  const { outcome } = await stream('for (;;) yield 1;', { isOpen: false });
+  expect(outcome.status).toBe('returned');
+});
