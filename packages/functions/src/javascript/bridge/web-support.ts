@@ -3,6 +3,7 @@
  * services hold no state of any call, so the web globals need no primordials: a function that patches
  * built-ins harms only itself.
  */
+import { toBase64 } from './base64.ts';
 
 /** The services that answer with an {@link Answer}. */
 export type ComputingService = 'crypto' | 'zlib';
@@ -43,8 +44,24 @@ export function connectWeb(call: CallWebService): void {
   });
 }
 
+const PLACEHOLDER_START = 'secret-';
+/** The same in base64 with the standard alphabet. */
+const DECODED_START = 'secret+';
+const CHECKED_HERE_BYTES_MAX = 8_192;
+
+/**
+ * Whether short bytes lack the start of a secret's placeholder, also in base64. Each part of a hash is checked,
+ * and the way to the host costs far more than hashing it. The host decides about all other bytes.
+ */
+function lacksPlaceholder(bytes: unknown): boolean {
+  if (!(bytes instanceof Uint8Array) || bytes.length > CHECKED_HERE_BYTES_MAX) return false;
+  const text: string = Reflect.apply(String.fromCharCode, undefined, bytes);
+  return !text.includes(PLACEHOLDER_START) && !toBase64(bytes).includes(DECODED_START);
+}
+
 /** Throws what Node has thrown. An error with the name of a `DOMException` is a plain one here. */
 export function askHost(service: ComputingService, ...values: readonly unknown[]): unknown {
+  if (values[0] === 'node.check' && lacksPlaceholder(values[1])) return undefined;
   const answer = callService(service, ...values) as Answer | undefined;
   if (answer === undefined) throw new RangeError('Maximum call stack size exceeded');
   if ('value' in answer) return answer.value;

@@ -157,3 +157,50 @@ test('a cipher in many parts begins again only when the host has forgotten it', 
   expect(await inArtifact(body)).toEqual(expected);
   expect(created).toHaveBeenCalledTimes(1 + 64 + 1);
 });
+
+test('Buffer searches and compares long bytes as Node does', async () => {
+  const body = `const { Buffer } = require('buffer'), all = [];
+    const bytes = Buffer.from('x' + 'aab grüße '.repeat(40) + 'aaab€').subarray(1);
+    for (const wanted of ['a', 'aaab', 'b€', '€x', 'xa', 'üß', '', 'no', 98, Uint8Array.of(97, 98), bytes])
+      for (const from of [undefined, 0, 1, 7, 480, 486, 487, 9999, -3, 2.5, null, 'latin1'])
+        all.push([String(wanted), from, bytes.indexOf(wanted, from), bytes.includes(wanted, from)]);
+    for (const length of [256, 257, 258, 259]) for (const at of [0, 131, length - 5, length - 1, length]) {
+      const other = Uint8Array.from(bytes.subarray(0, length));
+      other[at] += 1;
+      all.push(bytes.subarray(0, length).equals(other), bytes.equals(other));
+    }
+    return all`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+});
+
+test('assert compares plain data as Node does', async () => {
+  const body = `const assert = require('assert'), symbol = Symbol();
+    const cycle = () => { const one = { n: 1 }; one.self = one; return one };
+    const make = () => [0, -0, NaN, '0', null, {}, [], [,], [undefined], { 0: undefined }, { a: [1, { b: 2 }] },
+      { a: [1, { b: '2' }] }, { a: 1, b: 2 }, { b: 2, a: 1 }, { [symbol]: 1 }, Object.create(null), new Date(1),
+      new Date(2), new Map([[1, 2]]), new Map(), Object.assign([], { a: 1 }), cycle()];
+    const passes = (check, a, b) => { try { check(a, b); return 1 } catch { return 0 } };
+    return [assert.deepStrictEqual, assert.strict.deepEqual].map((check) =>
+      make().map((a) => make().map((b) => passes(check, a, b)).join('')))`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+});
+
+test('short hashes stay in the isolate, unless their data may have a placeholder', async () => {
+  // The host searches all bytes that reach it.
+  const searches = vi.spyOn(Buffer.prototype, 'includes');
+  const hashOf = (data: string) =>
+    `require('crypto').createHash('sha1').update(${data}).digest('hex')`;
+  const body = `return Array.from({ length: 100 }, (_, at) => ${hashOf("'a' + at")})`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+  expect(searches).not.toHaveBeenCalledWith('secret-');
+  searches.mockRestore();
+  const placeholder = `secret-KEY--${'a'.repeat(32)}`;
+  for (const data of [
+    `'a ${placeholder}'`,
+    `'${placeholder}', 'base64'`,
+    `'a${placeholder}', 'base64'`,
+  ])
+    expect(JSON.stringify(await inArtifact(`return ${hashOf(data)}`))).toContain(
+      'only the placeholder',
+    );
+});

@@ -24,8 +24,8 @@ const globals = (names: readonly string[]): string => `{ ${names.join()} }`;
  * has Node's own code; its `buffer`, `events`, `stream`, `string_decoder` and `util` do less than these.
  */
 const NODE_MODULES: Readonly<Record<NodeModule, string>> = {
-  assert: "require('assert/')",
-  'assert/strict': "require('assert/').strict",
+  assert: own('assert'),
+  'assert/strict': `${own('assert')}.strict`,
   async_hooks: own('async-hooks'),
   buffer: own('buffer'),
   console: own('console'),

@@ -29,7 +29,7 @@ const isIndex = (value: unknown, max: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
 
 /** The library's method is called if `quick` returns `undefined`. */
-function speedUp(owner: object, name: string, quick: Method): void {
+export function speedUp(owner: object, name: string, quick: Method): void {
   const plain: Method = Reflect.get(owner, name);
   Reflect.set(owner, name, function (this: Uint8Array, ...values: readonly unknown[]) {
     return quick.apply(this, [...values]) ?? plain.apply(this, [...values]);

@@ -3,6 +3,7 @@
  */
 import library from 'buffer/';
 import { convertInHost } from './buffer-conversions.ts';
+import { speedUpSearches } from './buffer-searches.ts';
 
 const { Buffer: Bytes } = library;
 const isUrlSafe = (value: unknown): boolean => value === 'base64url';
@@ -31,12 +32,13 @@ Reflect.set(Bytes.prototype, 'toString', function (this: unknown, ...values: rea
 });
 
 convertInHost();
+speedUpSearches();
 
 const bytesFrom = Bytes.from.bind(Bytes);
 Reflect.set(Bytes, 'from', (...values: readonly unknown[]) => {
   const [text, encoding] = values;
   // As hexadecimal, the placeholder of a secret would silently be an empty key. The host refuses it.
-  if (encoding === 'hex' && typeof text === 'string' && text.startsWith('secret-'))
+  if (typeof text === 'string' && text.startsWith('secret-') && /^hex$/iu.test(String(encoding)))
     Reflect.get(globalThis, Symbol.for('stormglass.askHost'))?.('crypto', 'node.check', text);
   return Reflect.apply(bytesFrom, undefined, values);
 });

@@ -11,6 +11,11 @@ declare module 'util/' {
   export default library;
 }
 
+declare module 'assert/' {
+  const library: { readonly strict: object };
+  export default library;
+}
+
 declare module 'buffer/' {
   const library: { readonly Buffer: BufferConstructor; readonly kMaxLength: number };
   export default library;
