@@ -50,8 +50,8 @@ const DECODED_START = 'secret+';
 const CHECKED_HERE_BYTES_MAX = 8_192;
 
 /**
- * Whether short bytes lack the start of a secret's placeholder, also in base64. Each part of a hash is checked,
- * and the way to the host costs far more than hashing it. The host decides about all other bytes.
+ * Whether short bytes lack the start of a secret's placeholder, also in base64. Each part of a hash is
+ * checked, and the way to the host costs far more than hashing it. The host decides about all other bytes.
  */
 function lacksPlaceholder(bytes: unknown): boolean {
   if (!(bytes instanceof Uint8Array) || bytes.length > CHECKED_HERE_BYTES_MAX) return false;

@@ -149,7 +149,7 @@ export class CallStream implements Streaming {
     return range === '5xx' || (range === '4xx' && this.#call.local.start.rollsBack4xx === true);
   }
 
-  #sendPart(chunk: Exclude<SentChunk, { kind: 'response' }>, reply: Reply): void {
+  #sendPart(chunk: Extract<Chunk, { kind: 'event' | 'bytes' }>, reply: Reply): void {
     const isEvent = chunk.kind === 'event';
     const texts = [isEvent ? chunk.value : chunk.base64, ...(chunk.more ?? [])];
     const sizeOf = isEvent ? utf8BytesOf : bytesOfBase64;
