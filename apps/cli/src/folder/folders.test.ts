@@ -548,7 +548,7 @@ test('a Python function has its folder, lib, and what it names beside it', () =>
 test('requirements.txt is read as people write it', () => {
   const text = [
     '# pinned \\',
-    '--index-url https://example.org/simple#x',
+    '--index-url https://pypi.org/simple/',
     '-r deps\\base.txt',
     '--constraint=limits.txt',
     'NumPy >= 2 , <3  # fast',
@@ -590,6 +590,8 @@ test.each([
   ['git+https://example.org/a.git#egg=a', 'from URLs'],
   ['a @ file:///a.whl', 'from URLs'],
   ['-e .', 'from URLs'],
+  ['--extra-index-url=https://example.org/simple#x', 'of the same name'],
+  ['-f ./wheels', 'of the same name'],
   ['numpy=2.1', 'is not a requirement'],
   ['numpy pandas', 'is not a requirement'],
   ['-r gone.txt', 'no file gone.txt'],

@@ -31,6 +31,11 @@ const OPTION_OF_PIP = new RegExp(
     String.raw`(?:no|only|prefer)-binary|require-hashes|use-feature)\b)`,
   'u',
 );
+/** Without such a source, a private package's name would be looked up in the server's index. */
+const OTHER_SOURCE =
+  /^(?:-[if]|--(?:(?:extra-)?index-url|find-links))(?![\s=]*https:\/\/pypi\.(?:python\.)?org\/simple\/?$)/u;
+const NO_OTHER_SOURCE =
+  "The server installs only from its own index, which may have other packages of the same name. Remove this line, and set PIP_INDEX_URL or PIP_EXTRA_INDEX_URL in the server's environment.";
 const HASH = /\s--hash[\s=]+(\S+)/gu;
 const SHA256 = /^sha256:[\da-f]{64}$/u;
 /** The lock files of other tools, which can all export a requirements.txt. */
@@ -361,6 +366,7 @@ export class Requirements {
           throw unreadable(`There is no file ${path}.`, place);
         this.#readFile(included, option === '-c' || option === '--constraint');
       } else if (OPTION_OF_PIP.test(text)) {
+        if (OTHER_SOURCE.test(text)) throw unreadable(NO_OTHER_SOURCE, place);
         const name = /^-\w|^[\w-]+/u.exec(text)?.[0];
         this.remarks.add(
           `${file}:${line}: ${name} has no effect. The server's pip has its own settings.`,
