@@ -201,18 +201,22 @@ export class Signals {
     const hasNoRun = !run.ok || !(await this.#deps.invocations.isUnfinished(run.value));
     if (typeof outcome !== 'object' || outcome.missed === undefined || !hasNoRun) return outcome;
     const earlier = await this.#named.resumedRunAt(address, resume.node);
-    if (earlier === undefined)
+    // Another value than the earlier run's may be meant for the next run with this name.
+    if (earlier === undefined || (await this.#differs(earlier, resume)))
       await this.#addConcern(note, resume.node, 'no run with this name was in progress');
-    return earlier === undefined || run.ok
-      ? outcome
-      : this.#asDuplicate(earlier, resume, outcome.missed);
+    return outcome;
+  }
+
+  /** Whether the run was resumed at this wait with another value. */
+  async #differs(id: InvocationId, { node, value }: Resume): Promise<boolean> {
+    const ends = await this.#deps.invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
+    const { valueTag } = ends.at(-1) ?? {};
+    return valueTag !== undefined && valueTag !== valueTagOf(value);
   }
 
   /** The outcome of a resume that is treated as a duplicate. The warning says so if the value differs. */
-  async #asDuplicate(id: InvocationId, { node, value }: Resume, missed: string): Promise<Outcome> {
-    const ends = await this.#deps.invocations.accepted.store.ends.find(id, node, KEPT_DAYS);
-    const { valueTag } = ends.at(-1) ?? {};
-    if (valueTag === undefined || valueTag === valueTagOf(value)) return { missed };
+  async #asDuplicate(id: InvocationId, resume: Resume, missed: string): Promise<Outcome> {
+    if (!(await this.#differs(id, resume))) return { missed };
     return {
       missed: `${missed} It was dropped as a duplicate, although its value differs from the one that resumed the run ${id}.`,
     };

@@ -14,7 +14,7 @@ async function start() {
 }
 
 test('a resume that is dropped as a duplicate says if its value differs', async () => {
-  const { define, put, accept, warningsOf } = await start();
+  const { define, put, accept, find, warningsOf } = await start();
   await define('open', '(room) => room');
   await define('tell', "(to, value, cloud) => cloud.resume(to, 'said', value)");
   await put('dags/room', {
@@ -29,10 +29,13 @@ test('a resume that is dropped as a duplicate says if its value differs', async 
   const tell = async (to: unknown, value: unknown) =>
     warningsOf(await accept('functions/tell', { to, value }));
   expect(await tell(id, { a: 1, b: 2 })).toEqual([]);
-  for (const to of [id, { dag: 'room', name: 'r1' }]) {
+  const name = { dag: 'room', name: 'r1' };
+  for (const to of [id, name])
     expect(await tell(to, { b: 2, a: 1 })).toEqual([expect.not.stringContaining('differs')]);
-    expect(await tell(to, 'second')).toEqual([
-      expect.stringContaining(`its value differs from the one that resumed the run ${id}`),
-    ]);
-  }
+  expect(await tell(id, 'second')).toEqual([
+    expect.stringContaining(`its value differs from the one that resumed the run ${id}`),
+  ]);
+  // This value may be meant for the next run with the name, so it is probably lost.
+  const early = await accept('functions/tell', { to: name, value: 'second' });
+  expect(await find(early)).toHaveProperty('needsPerson');
 });
