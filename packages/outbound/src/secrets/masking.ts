@@ -42,6 +42,7 @@ import {
   type ReadableSecrets,
 } from '@stormglass/runtime';
 import { type OpenSecret, type Secrets, stampOf } from './secrets.ts';
+import { SuspectEntries } from './suspect-entries.ts';
 
 type SecretsToMask = Pick<Secrets, 'opened' | 'placeholderOf' | 'isCurrent' | 'whenCurrent'> &
   Partial<Pick<Secrets, 'sealer'>>;
@@ -166,6 +167,7 @@ export class Masking implements RunMasking {
   readonly #ended = new Map<InvocationId, number>();
   /** The name of each value that a secret has had, oldest first. */
   readonly #known = new Map<string, string>();
+  readonly #suspects = new SuspectEntries();
   #masks: Masks | undefined;
 
   /** @param maySeal whether every machine can decrypt a credential */
@@ -264,8 +266,9 @@ export class Masking implements RunMasking {
   readonly inEvent = (entry: LogEntry): LogEntry => {
     const { at, kind, invocation, space, read, mergedAt, worker } = entry;
     const run = invocation === undefined ? undefined : this.#runs.get(invocation);
-    const raw = entry.rawText();
-    const masks = this.#masksOf(run).filter((mask) => mask.size > 0 && mask.mayBeIn(raw));
+    const inUse = this.#masksOf(run).filter(({ size }) => size > 0);
+    const raw = inUse.length > 0 || run !== undefined ? entry.rawText() : '';
+    const masks = inUse.filter((mask) => mask.mayBeIn(raw));
     const bodies =
       run?.bodies === true &&
       (kind === RUN_LINE || kind.startsWith('function.') || kind === 'invocation.finished');
@@ -274,7 +277,8 @@ export class Masking implements RunMasking {
       masks.some((mask) => mask.mayBeIn(text)) ||
       mayHaveCredential(text) ||
       run?.sealing.mayBeIn(text) === true;
-    if (!mayChange(raw)) return entry;
+    const hasKnownValue = masks.length > 0 || run?.sealing.mayBeIn(raw) === true;
+    if (!bodies && !hasKnownValue && !this.#suspects.has(entry)) return entry;
     const changes: Changes = {
       ...{ masks, bodies },
       seal: (json) => this.#sealIn(run, json),
