@@ -82,7 +82,8 @@ def watch_json() -> None:
         global _has_status
         value = real(s, **options)
         # Any letter of the name may be spelled as an escape.
-        if any((sign if isinstance(s, str) else sign.encode()) in s for sign in (_IN_BOTH, "\\u00")):
+        signs: list[Any] = [one if isinstance(s, str) else one.encode() for one in (_IN_BOTH, "\\u00")]
+        if any(sign in s for sign in signs):
             _has_status = True
             note(value)
         return value
