@@ -120,6 +120,18 @@ test('Date keeps its other behavior', async () => {
   ]);
 });
 
+test.skipIf(withoutPython[0])("Python's formats of the present time repeat too", async () => {
+  const call = inPython(`import time
+def main():
+    texts = [time.strftime("%Y"), time.ctime()[-4:], time.asctime()[-4:], time.ctime(None)[-4:]]
+    return [*texts, time.gmtime().tm_year, time.localtime().tm_year, time.strftime("%Y", time.gmtime(0))]`);
+  const readings = [[Date.UTC(2001, 5), 6]] as const;
+  expect(await call(new NotedSources('k', { readings }))).toEqual([
+    ...['2001', '2001', '2001', '2001'],
+    ...[2001, 2001, '1970'],
+  ]);
+});
+
 test.skipIf(withoutPython[0])(
   'a Python module that seeds random keeps its own sequence',
   async () => {

@@ -16,6 +16,7 @@ _CHANGES_MAX = 1_000
 _READINGS_PER_MS = 1_000
 
 _real_ns = time.time_ns
+_gmtime, _localtime, _asctime, _strftime = time.gmtime, time.localtime, time.asctime, time.strftime
 
 
 class _Call:
@@ -62,6 +63,21 @@ class _Sources:
     def time(self) -> float:
         return self.time_ns() / 1e9
 
+    def gmtime(self, seconds: float | None = None, /) -> time.struct_time:
+        return _gmtime(self.time() if seconds is None else seconds)
+
+    def localtime(self, seconds: float | None = None, /) -> time.struct_time:
+        return _localtime(self.time() if seconds is None else seconds)
+
+    def ctime(self, seconds: float | None = None, /) -> str:
+        return _asctime(self.localtime(seconds))
+
+    def asctime(self, *moment: Any) -> str:
+        return _asctime(*(moment or (self.localtime(),)))
+
+    def strftime(self, pattern: str, /, *moment: Any) -> str:
+        return _strftime(pattern, *(moment or (self.localtime(),)))
+
 
 _sources = _Sources()
 os.register_at_fork(after_in_child=lambda: end_call())
@@ -94,7 +110,8 @@ def _seed_random() -> None:
 
 
 def _patch_time(module: Any) -> None:
-    module.time, module.time_ns = _sources.time, _sources.time_ns
+    for name in ("time", "time_ns", "gmtime", "localtime", "ctime", "asctime", "strftime"):
+        setattr(module, name, getattr(_sources, name))
 
 
 def _patch_datetime(module: Any) -> None:
