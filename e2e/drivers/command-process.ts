@@ -29,8 +29,9 @@ export function startCommand(
   env: NodeJS.ProcessEnv,
   input = '',
   main = COMMAND[1],
+  cwd?: string,
 ) {
-  const child = spawn(COMMAND[0], [main, ...args], { env });
+  const child = spawn(COMMAND[0], [main, ...args], { env, cwd });
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (text: string) => (output[name] += text));
