@@ -141,6 +141,12 @@ def main(cloud):
       [`cloud.resume("r", "w", __import__("json").loads('{"statusCode": 302}'))`]: [
         { type: 'resume', run: 'r', node: 'w', value: String.raw`{"\u0073tatusCode":302}` },
       ],
+      'cloud.resume("r", "w", cloud.update("u", lambda _: {**__import__("json").loads(\'{"statusCode": 302}\')}))':
+        [
+          expect.objectContaining({ type: 'get' }),
+          expect.objectContaining({ type: 'put' }),
+          { type: 'resume', run: 'r', node: 'w', value: String.raw`{"\u0073tatusCode":302}` },
+        ],
       'cloud.watch(["a"])': [{ type: 'watch', keys: ['a'] }],
       'cloud.send("x", 1), cloud.recv(timeout_ms=0), cloud.sleep(2)': [
         { type: 'send', to: 'x', message: '1' },
@@ -300,6 +306,22 @@ async def main(cloud, how):
     for (const how of ['failing thread', 'failing task'])
       expect((await f.failure({ how })).detail).toContain('ValueError: late');
     expect((await f.failure({ how: 'early task' })).detail).toContain('Only a part of that work');
+  });
+
+  test('a coroutine that is never awaited fails its own call, and no later one', async () => {
+    const source = `import gc
+async def credit(): pass
+def main(how):
+    if how == "forgotten": credit()
+    if how == "closed": credit().close()
+    if how == "left in a cycle":
+        cycle = [credit()]
+        cycle.append(cycle)
+    if how == "later": gc.collect()`;
+    using f = start(source);
+    expect((await f.failure({ how: 'forgotten' })).detail).toContain('credit() was never awaited');
+    for (const how of ['closed', 'left in a cycle', 'later'])
+      expect(await f.result({ how }), how).toBeNull();
   });
 
   test('work that fails before the return fails the call, unless the function has seen its error', async () => {

@@ -364,6 +364,7 @@ test.each<[string, string, object?, object?]>([
   ],
   ['a part of a response', '(x) => ({ statusCode: 200, body: x })', { value: 'result.body' }],
   ['JSON.parse', '(request) => JSON.parse(request.text).x'],
+  ['an update', "(x, cloud) => cloud.update('new', (old) => ({ ...old, ...x }))"],
   ['an escape', `() => JSON.parse('{"statusCod\\\\u0065":302}')`],
   ['a callee', "async (x, cloud) => cloud.invoke('same', { v: x })"],
   ['a wrapped value', "async (x, cloud) => cloud.invoke('item', { v: { item: x } })"],

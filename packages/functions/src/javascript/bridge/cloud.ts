@@ -51,7 +51,7 @@ import {
 } from './primordials.ts';
 import { asThrown, withCode } from './refusal.ts';
 import { callChange, inAsyncContext, inTurn } from './updates.ts';
-import { spellResult } from './data-objects.ts';
+import { noteData, spellResult } from './data-objects.ts';
 
 /** Must equal `TTL_MS_MAX` of core, which the bridge cannot import. */
 const TTL_MS_MAX = 50 * 365 * 24 * 60 * 60 * 1_000;
@@ -250,7 +250,7 @@ function update(
     const after = await callChange(key, bound, before);
     const text = encodeDefined('cloud.update', 'the new value', after);
     await sendRequest(slot, 'put-validated', [key, text, ttlMs, keeps], readNothing, line);
-    return after;
+    return noteData(after, text);
   });
 }
 

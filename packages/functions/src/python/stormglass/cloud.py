@@ -196,6 +196,7 @@ class Cloud:
         def update() -> Any:
             value = change(self._one("get for update", key, default=default))
             self._ask("put for update", key, value, _given(ttlMs=ttl_ms, keepTtl=keep_ttl))
+            data_objects.note(value)
             return value
 
         return self._in_turn(key, update)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import sys
 import time
@@ -22,8 +23,9 @@ _PARTIAL_WORK = (
     "The function returned while work that it had not awaited was writing, and an asyncio task was still "
     "waiting. Only a part of that work would commit. Await the task, or cancel it"
 )
+_NOT_AWAITED = "{}() was never awaited, so its work was not done. Await it, or call its close()"
 
-# The errors of this call's threads.
+# The errors of this call's threads, and one for each coroutine that it has dropped.
 _errors: list[BaseException] = []
 # This call's failed pool futures whose errors no code has retrieved.
 _futures: set[Any] = set()
@@ -82,7 +84,25 @@ def _patch_tasks(events: Any) -> None:
     events.BaseSelectorEventLoop.create_task = create_and_follow
 
 
+def _patch_warnings(warnings: Any) -> None:
+    warn = warnings._warn_unawaited_coroutine
+    phases = ["stop"]
+
+    def note_phase(phase: str, _: object) -> None:
+        phases[0] = phase
+
+    def take(coroutine: Any) -> None:
+        # What the collector of cycles finds may be left from an earlier call.
+        if phases[0] == "stop":
+            _errors.append(RuntimeError(_NOT_AWAITED.format(coroutine.__qualname__)))
+        warn(coroutine)
+
+    gc.callbacks.append(note_phase)
+    warnings._warn_unawaited_coroutine = take
+
+
 PATCHES: dict[str, Callable[[Any], None]] = {
+    "warnings": _patch_warnings,
     "threading": _patch_threading,
     "concurrent.futures._base": _patch_futures,
     "asyncio.selector_events": _patch_tasks,
@@ -128,7 +148,7 @@ class LeftWork:
     def finish(self, loop: Any) -> None:
         """Raises what the work has raised."""
         self.note_return(loop)
-        if "threading" not in sys.modules:
+        if "threading" not in sys.modules and not _errors:
             return
         waiting: set[Any] = set()
         if loop is not None and not loop.is_closed() and sys.modules["asyncio"].all_tasks(loop):
