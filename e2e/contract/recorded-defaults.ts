@@ -105,4 +105,18 @@ export async function bundleKeepsItsDefaults(api: ApiDriver): Promise<void> {
 export async function hasSafeDefaults(api: ApiDriver): Promise<void> {
   expect(await endRuns(api, 'new')).toEqual(['failed', undefined]);
   expect(await behaviorOf(api, 'new')).toEqual({ ...SAFE, refusal: [500, undefined] });
+  await expectStoredAnswer(api);
+  // Only a function from before this format is given `lww` because it flushes.
+  expect((await serviceOf(api, 'new').invoke('flush', {})).type).toBe('not-serializable');
+}
+
+/** The recorded server has answered this request, and has stored the answer encrypted. */
+async function expectStoredAnswer(api: ApiDriver): Promise<void> {
+  const response = await fetch(`${api.url}/api/v1/functions/sign-in-new/invocations`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'idempotency-key': 'first' },
+    body: JSON.stringify({ arguments: { password: 'made-up-9' } }),
+  });
+  expect(await response.json()).toMatchObject({ result: { token: 'for-made-up-9' } });
+  expect(await serviceOf(api, 'new').valueOf('sign-ins')).toBe(1);
 }
