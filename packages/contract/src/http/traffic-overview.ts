@@ -1,5 +1,5 @@
 /**
- * The answer of `GET /api/v1/traffic` (docs/studio/history.md). Its figures follow the rules of a DAG's
+ * The answer of `GET /api/v1/traffic` (docs/studio/debugging.md). Its figures follow the rules of a DAG's
  * traffic.
  */
 import * as z from 'zod';

@@ -1,5 +1,5 @@
 /**
- * The answer of `GET /api/v1/dags/{name}/traffic`, which the live stream also sends (docs/studio/history.md).
+ * The answer of `GET /api/v1/dags/{name}/traffic`, which the live stream also sends (docs/studio/debugging.md).
  * `runs`, `failed` and `p95Ms` are exact. All other counts need traces: where `judged` is below `runs`, they
  * are estimated from the judged runs, and where it is 0 they are absent.
  */
