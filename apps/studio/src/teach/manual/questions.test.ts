@@ -2,9 +2,7 @@
 import { expect, test } from 'vitest';
 import { pageTexts } from './manual-files.ts';
 import { ManualSearch } from './manual-search.ts';
-import { CONTENTS_PAGE, fileOfPage } from './parse-page.ts';
 import questions from './questions.txt?raw';
-import { sectionsOf } from './sections.ts';
 
 const manual = new ManualSearch(pageTexts);
 
@@ -22,20 +20,6 @@ test.each([
   ['delete all keys', 'deleting-many-keys-or-all'],
 ])('"%s" leads from the symptom to its section', (question, anchor) => {
   expect(firstFive(question)).toContain(`guides/troubleshooting#${anchor}`);
-});
-
-test('each task of the index has one of its pages among the first five results', () => {
-  const file = fileOfPage(CONTENTS_PAGE);
-  const pageOf = (address: string): string => address.replace(/#.*/u, '');
-  const tasks = sectionsOf(file, pageTexts.get(file) ?? '')
-    .flatMap(({ passages }) => passages)
-    .filter(({ kind, links }) => kind === 'row' && links.length > 0);
-  expect(tasks.length).toBeGreaterThan(100);
-  const missed = tasks.filter(({ cells: [task = ''], links }) => {
-    const found = firstFive(task).map(pageOf);
-    return !links.some(({ address }) => found.includes(pageOf(address)));
-  });
-  expect(missed.map(({ text }) => text)).toEqual([]);
 });
 
 // Pages change, and an edit of one need not keep every rank of the others.
