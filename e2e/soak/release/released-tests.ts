@@ -54,6 +54,13 @@ const THIS_KIT: Replacement = {
   now: JSON.stringify(pathToFileURL(join(projectRoot, 'tools/launch/kit/locate-kit-main.mjs'))),
 };
 
+/** The kit's Python half comes with the release's client, so it must read this kit's shorter answer. */
+const THIS_KIT_IN_PYTHON: Replacement = {
+  file: 'packages/functions/src/python/stormglass/testing.py',
+  was: 'refusal, inexact_values = self._control.receive()',
+  now: 'refusal, inexact_values = self._control.receive()[0], "fail"',
+};
+
 async function replaceIn(folder: string, { file, was, now }: Replacement): Promise<void> {
   const parts = (await readFile(join(folder, file), 'utf8')).split(was);
   if (parts.length !== 2) throw new Error(`${file} has this ${parts.length - 1} times: ${was}`);
@@ -70,7 +77,8 @@ async function linkToolchain(folder: string): Promise<void> {
 
 export const checkOutWithThisKit = (replacements: readonly Replacement[]) =>
   checkOutLastRelease([], async (folder) => {
-    for (const replacement of [THIS_KIT, ...replacements]) await replaceIn(folder, replacement);
+    for (const replacement of [THIS_KIT, THIS_KIT_IN_PYTHON, ...replacements])
+      await replaceIn(folder, replacement);
     await linkToolchain(folder);
     await ensureKitBuilt();
   });
