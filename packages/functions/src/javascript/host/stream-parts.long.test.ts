@@ -14,10 +14,11 @@ async function stream(body: string, { isOpen = true } = {}) {
   const planned = planFunction({ name: 'f', source, version });
   if (!planned.ok) throw new Error(planned.failure.detail);
   const crossings: string[][] = [];
-  /** How many values had crossed when the function was woken from each sleep. */
-  const atWakes: number[] = [];
+  /** A sleep of the function lasts until the value "last" has crossed. */
+  const hasSentLast = Promise.withResolvers<void>();
   const onChunk = (chunk: Chunk, reply: (reply: CloudReply) => void): void => {
     if (chunk.kind === 'event') crossings.push([chunk.value, ...(chunk.more ?? [])]);
+    if (crossings.at(-1)?.at(-1) === '"last"') hasSentLast.resolve();
     if (chunk.kind === 'drain') setImmediate(reply, { status: 'values', values: [String(isOpen)] });
     else reply({ status: 'values', values: ['true', 'ahead'] });
   };
@@ -26,21 +27,15 @@ async function stream(body: string, { isOpen = true } = {}) {
       { id: String(version), definition: planned.value.definition, arguments: [] },
       {
         request(request, reply) {
-          if (request.type === 'chunk') return onChunk(request.chunk, reply);
-          return void expect
-            .poll(() => crossings.flat().at(-1))
-            .toBe('"last"')
-            .then(() => {
-              atWakes.push(crossings.flat().length);
-              return reply({ status: 'done' });
-            });
+          if (request.type === 'chunk') onChunk(request.chunk, reply);
+          else void hasSentLast.promise.then(() => reply({ status: 'done' }));
         },
         log() {},
         finished,
       },
     ),
   );
-  return { outcome, crossings, atWakes };
+  return { outcome, crossings };
 }
 
 const ROWS = 'for (let row = 0; row < 10_000; row += 1) yield row;';
@@ -57,8 +52,10 @@ test.each([
 });
 
 test('the last rows of a burst cross while the generator waits', async () => {
-  const { atWakes } = await stream(`${ROWS} yield 'a\\0b'; yield 'last'; await cloud.sleep(1);`);
-  expect(atWakes).toEqual([10_002]);
+  const { outcome, crossings } = await stream(
+    `${ROWS} yield 'a\\0b'; yield 'last'; await cloud.sleep(1);`,
+  );
+  expect([outcome.status, crossings.flat().length]).toEqual(['returned', 10_002]);
 });
 
 test('a hang-up at the end of a round trip ends the generator', async () => {

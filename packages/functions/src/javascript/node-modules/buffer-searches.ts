@@ -5,14 +5,13 @@ import library from 'buffer/';
 import { speedUp } from './buffer-conversions.ts';
 
 const { Buffer: Bytes } = library;
-const { indexOf: indexOfByte } = Uint8Array.prototype;
 const LONG_LENGTH_MIN = 256;
 
 /** Looks for the byte that has so far been the first to differ, since that one is probably rare. */
 function indexOfBytes(bytes: Uint8Array, wanted: Uint8Array, from: number): number {
   let probe = 0;
   for (let start = from; ; start += 1) {
-    start = indexOfByte.call(bytes, wanted[probe] ?? 0, start + probe) - probe;
+    start = Uint8Array.prototype.indexOf.call(bytes, wanted[probe] ?? 0, start + probe) - probe;
     if (start < 0 || start + wanted.length > bytes.length) return -1;
     probe = 0;
     while (probe < wanted.length && bytes[start + probe] === wanted[probe]) probe += 1;
