@@ -1,6 +1,6 @@
 // Installs the dependencies and builds the apps, each only when its inputs have changed.
 import { execFile } from 'node:child_process';
-import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
+import { accessSync, constants, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { withBuildLock } from './build-lock.mjs';
@@ -15,6 +15,8 @@ export const BUILT_LAB = 'packages/lab/dist/isolated-lab.js';
 /** The test kit, which the loaders in apps/cli/template/kit import. */
 export const BUILT_KIT = 'apps/cli/.cache/kit/testing.mjs';
 export const KIT_BUNDLER = 'tools/launch/kit/bundle-kit-main.mjs';
+/** The libraries of apps/cli in a checkout where a command ran before the dependencies were installed. */
+export const COMMAND_LIBRARIES = 'apps/node_modules';
 
 const packageFolders = readdirSync(join(projectRoot, 'packages'))
   .toSorted()
@@ -68,8 +70,14 @@ export const labBuildCommand = () => [
   toolchainEnvironment(),
 ];
 
-/** pnpm's options for what the server needs to run. */
-export const FOR_THE_SERVER = ['--prod', '--filter', '@stormglass/server...'];
+/** pnpm's options for what the server and the commands need to run. */
+export const FOR_THE_SERVER = [
+  '--prod',
+  '--filter',
+  'stormglass',
+  '--filter',
+  '@stormglass/server...',
+];
 /** Likewise with the studio and both builds, which is half of the whole. */
 export const FOR_A_START = [...FOR_THE_SERVER, '--filter', '@stormglass/studio...'];
 
@@ -87,9 +95,12 @@ async function install(stampFile, selection) {
     result: 'node_modules/.pnpm',
     stampFile,
   };
-  await whenChanged(buildStep, () =>
-    step('Installing the dependencies', ...installCommand(...selection)),
-  );
+  await whenChanged(buildStep, async () => {
+    await step('Installing the dependencies', ...installCommand(...selection));
+    // They would hide the versions of the lockfile.
+    rmSync(join(projectRoot, COMMAND_LIBRARIES), { recursive: true, force: true });
+    return true;
+  });
 }
 
 /** Installs exactly what the lockfile says. */
@@ -196,18 +207,20 @@ const isInstalledCheckout = () =>
     existsSync(path),
   );
 
+export function isWritable() {
+  try {
+    accessSync(projectRoot, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /**
  * Whether commands build and run in this folder. In a checkout that belongs to another user, as for a
  * service's account, they use a copy in the cache folder.
  */
-export function runsInPlace() {
-  try {
-    accessSync(projectRoot, constants.W_OK);
-  } catch {
-    return false;
-  }
-  return isInstalledCheckout();
-}
+export const runsInPlace = () => isWritable() && isInstalledCheckout();
 
 /** Builds the bundle of the Lab in a checkout that is installed. Returns false anywhere else. */
 export async function ensureLabBuilt() {

@@ -1,5 +1,6 @@
 // The rules on imports that carry a promise. The packages' manifests say which package may use which.
 import { posix } from 'node:path';
+import { manifest } from '../launch/package/package-files.mjs';
 import type { Imports } from './import-circles.ts';
 import { isTest } from './repository.ts';
 
@@ -26,7 +27,9 @@ const SHARED_SCHEMAS = /^packages\/runtime\/src\/schemas\//u;
 const HEAVY =
   /^(?:react-aria|@xyflow\/|@codemirror\/|@tanstack\/|zod|markdown-it|yaml|@stormglass\/lessons\/read)/u;
 
-const isOwnFile = (target: string): boolean => /^(?:apps|packages|tools)\//u.test(target);
+const LIBRARIES = new Set(Object.keys(manifest.dependencies));
+
+const isOwnScript = (target: string): boolean => /^(?:apps|packages|tools)\/.*\.mjs$/u.test(target);
 const roleOf = (path: string): string | undefined => ROLE.exec(path)?.[1];
 
 const rules: readonly Rule[] = [
@@ -58,11 +61,17 @@ const rules: readonly Rule[] = [
     refuses: (target) => MESSAGES.test(target) || target.startsWith('@stormglass/contract'),
   },
   {
-    says: 'launchers and the command line import only Node, since they run before anything is installed',
+    says: 'launchers import only Node, since they run before anything is installed',
     // The kit's bundler runs after the installation.
-    of: /^(?:apps\/cli\/src|tools\/launch|tools\/test)\/(?!kit\/bundle-kit-main).*\.mjs$/u,
+    of: /^tools\/(?:launch|test)\/(?!kit\/bundle-kit-main).*\.mjs$/u,
+    isDeep: true,
+    refuses: (target) => !target.startsWith('node:') && !isOwnScript(target),
+  },
+  {
+    says: "the command line imports only Node and the package's dependencies, since it runs without a build",
+    of: /^apps\/cli\/src\/.*\.mjs$/u,
     refuses: (target) =>
-      !target.startsWith('node:') && !(isOwnFile(target) && target.endsWith('.mjs')),
+      !target.startsWith('node:') && !isOwnScript(target) && !LIBRARIES.has(target),
   },
   {
     says: 'the light pages import no heavy library, since a whole class loads them at the same time',

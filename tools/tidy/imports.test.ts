@@ -69,7 +69,9 @@ test.each([
   ['packages/runtime/src/schemas/notes.ts', '@stormglass/contract', 'the disk'],
   ['packages/migrations/src/index.ts', '@stormglass/contract', 'only core'],
   ['tools/launch/start.mjs', 'undici', 'only Node'],
-  ['apps/cli/src/base/server.mjs', '../../../../packages/core/src/index.ts', 'only Node'],
+  ['apps/cli/src/commands/command-call.mjs', 'smol-toml', 'before anything is installed'],
+  ['apps/cli/src/base/toml.mjs', '../../../../packages/core/src/index.ts', 'without a build'],
+  ['apps/cli/src/base/toml.mjs', 'zod', 'without a build'],
   ['apps/studio/src/teach/join/join-main.tsx', 'zod', 'no heavy library'],
   ['apps/studio/src/base/ui/polyfills.ts', 'react-aria-components', 'no heavy library'],
 ])('%s may not import %s', (path, specifier, rule) => {

@@ -2,45 +2,19 @@
 //
 // The kit also runs where the server does not, as on Windows and Alpine. So this uses neither the project's
 // toolchain nor process groups, and bundles with the user's Node if that is new enough.
-import { execFile } from 'node:child_process';
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
+import { FETCH_SETTINGS, installWithNpm, IS_WINDOWS, run } from '../npm-install.mjs';
 import { unpackUnfinished } from '../package/cached-copy.mjs';
 import { discard } from '../package/unused-copies.mjs';
 import { bundlingPackagesFor, thisMachine } from '../platform.mjs';
 import { secondsSince } from '../progress.mjs';
-import { PNPM_VERSION, QUIET_NPM_INSTALL } from '../toolchain.mjs';
+import { PNPM_VERSION } from '../toolchain.mjs';
 import { BUILT_KIT, FOR_A_START, installCommand, KIT_BUNDLER } from '../workspace.mjs';
 
-const IS_WINDOWS = process.platform === 'win32';
-/** With their defaults, npm and pnpm retry for minutes before they report an unreachable registry. */
-const FETCH_SETTINGS = Object.fromEntries(
-  ['npm', 'pnpm'].flatMap((manager) => [
-    [`${manager}_config_fetch_retries`, '2'],
-    [`${manager}_config_fetch_retry_mintimeout`, '500'],
-    [`${manager}_config_fetch_retry_maxtimeout`, '2000'],
-  ]),
-);
 const NEEDS_REGISTRY =
   'Its first use needs npm and its registry; later uses need no network. It takes the registry from ' +
   'npm_config_registry or ~/.npmrc. See "Tests without a network" in the package\'s docs/guides/testing.md.';
-
-/**
- * @param {string} failure the first line of the error, if the program fails
- * @param {string} command
- * @param {readonly string[]} args
- * @param {import('node:child_process').ExecFileOptions} options
- */
-async function run(failure, command, args, options) {
-  try {
-    await promisify(execFile)(command, args, { maxBuffer: Infinity, ...options });
-  } catch (error) {
-    const output = error instanceof Error && 'stdout' in error ? String(error.stdout) : '';
-    const message = error instanceof Error ? error.message : String(error);
-    throw new Error(`${failure}\n${`${message}\n${output}`.trim()}`, { cause: error });
-  }
-}
 
 /**
  * Installs pnpm, and a Node if the user's is too old for the bundler. Resolves to the paths of both.
@@ -55,17 +29,7 @@ async function installTools(folder) {
     `${pnpmPackage}@${PNPM_VERSION}`,
     ...(nodePackage ? [`${nodePackage}@24`] : []),
   ];
-  await run(
-    NEEDS_REGISTRY,
-    'npm',
-    ['install', '--prefix', '.', ...QUIET_NPM_INSTALL, ...packages],
-    {
-      cwd: folder,
-      env: { ...process.env, ...FETCH_SETTINGS },
-      // On Windows, npm is a batch file.
-      shell: IS_WINDOWS,
-    },
-  );
+  await installWithNpm(NEEDS_REGISTRY, folder, packages);
   return {
     pnpm: join(folder, 'node_modules', pnpmPackage, IS_WINDOWS ? 'pnpm.exe' : 'pnpm'),
     node: nodePackage ? join(folder, 'node_modules', nodePackage, 'bin/node') : process.execPath,

@@ -8,15 +8,20 @@ import { sourcesBelow } from '../when-changed.mjs';
 /** @param {string} path */
 const read = (path) => readFileSync(join(projectRoot, path));
 
-/** @type {{ name: string, version: string, files: string[], devDependencies: object }} */
+/**
+ * @type {{ name: string, version: string, files: string[], dependencies: Record<string, string>,
+ *   devDependencies: object }}
+ */
 export const manifest = JSON.parse(read('package.json').toString());
 
 /** `pnpm pack` writes versions where the lockfile expects `catalog:`. */
 function workspaceManifest() {
-  const { name, version } = manifest;
+  const { name, version, dependencies } = manifest;
   const names = Object.keys(manifest.devDependencies).toSorted();
   const devDependencies = Object.fromEntries(names.map((each) => [each, 'catalog:']));
-  return Buffer.from(JSON.stringify({ name, version, type: 'module', devDependencies }));
+  return Buffer.from(
+    JSON.stringify({ name, version, type: 'module', dependencies, devDependencies }),
+  );
 }
 
 /** Contents by path from the root, in a fixed order. */

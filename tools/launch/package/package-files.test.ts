@@ -19,8 +19,14 @@ test('the package has the lockfile of the checkout', () => {
 
 test('the package has the manifests that the lockfile was made from', () => {
   expect(manifests.filter((path) => !files.has(path))).toEqual([]);
-  const { devDependencies } = JSON.parse(String(files.get('package.json')));
+  const { dependencies, devDependencies } = JSON.parse(String(files.get('package.json')));
+  expect(dependencies).toEqual(rootManifest.dependencies);
   expect(devDependencies).toEqual(rootManifest.devDependencies);
+});
+
+test('the dependencies have exact versions, since npm knows neither the catalog nor the lockfile', () => {
+  for (const version of Object.values(rootManifest.dependencies))
+    expect(version).toMatch(/^\d[\d.]+$/u);
 });
 
 test.each([
@@ -37,6 +43,5 @@ test.each([
 test('nothing makes a package manager install or build inside the clone of a git URL', () => {
   const triggers = /^(?:build|prepare|prepack|(?:pre)?publish|(?:pre|post)?install)$/u;
   expect(Object.keys(rootManifest.scripts).filter((name) => triggers.test(name))).toEqual([]);
-  expect(rootManifest).not.toHaveProperty('dependencies');
   expect(rootManifest).not.toHaveProperty('workspaces');
 });

@@ -113,6 +113,26 @@ test("npm 12 runs the package from a git URL with the manual's command", async (
   expect(stdout).toBe(`${manifest.version}\n`);
 });
 
+test('in a checkout that was never started, the first command installs its libraries', async () => {
+  const checkout = join(home, 'checkout');
+  const parts = [
+    'package.json',
+    'pnpm-lock.yaml',
+    'packages/core/package.json',
+    'apps/cli/src',
+    'tools/launch',
+  ];
+  for (const part of parts)
+    cpSync(join(projectRoot, part), join(checkout, part), { recursive: true });
+  const args = [join(checkout, 'tools/launch/package/stormglass.mjs'), 'deploy', '--help'];
+  await expect(run(usersNode, args, NO_REGISTRY)).rejects.toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining('needs npm and its registry'),
+  });
+  expect((await run(usersNode, args)).stdout).toMatch(/^Usage: stormglass deploy/u);
+  expect(await run(usersNode, args, NO_REGISTRY)).toMatchObject({ stderr: '' });
+});
+
 test('a cache folder that cannot be made is reported in one line', async () => {
   const refused = run(command, [], { XDG_CACHE_HOME: join(folder, 'package.json') });
   const stderr = expect.stringMatching(/^Stormglass cannot .* Set XDG_CACHE_HOME .*\n$/u);
@@ -225,7 +245,15 @@ test('a race in an import is found, with nothing but JSON on stdout', async () =
   const visit = `import { count } from '../lib/count.js'; export default (cloud) => count(cloud);`;
   writeFileSync(join(folder, 'lib/count.js'), count);
   writeFileSync(join(folder, 'functions/visit.js'), visit);
-  const found = run(command, ['races', 'visit', '--key', 'visits=1', '--json']);
+  const found = run(command, [
+    'races',
+    'visit',
+    '--key',
+    'visits=1',
+    '--level',
+    'causal',
+    '--json',
+  ]);
   const stdout = expect.stringMatching(/^\{"verdict":"race".*\(lib\/count\.js:2\).*\}\n$/u);
   await expect(found).rejects.toMatchObject({ code: 1, stdout });
 });

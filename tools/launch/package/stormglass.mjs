@@ -3,6 +3,7 @@
 // user's cache folder, and every start runs the server from there. Those of apps/cli need no such copy,
 // except `races`; `new` and `init` need only the test kit. An installed, writable checkout runs in place.
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { runBackupCommand } from '../backup-command.mjs';
 import { endTogether } from '../child-process.mjs';
 import { runClusterCommand } from '../cluster-command.mjs';
@@ -20,6 +21,8 @@ import {
   runsInPlace,
 } from '../workspace.mjs';
 import { cacheFolder, ensureCopy } from './cached-copy.mjs';
+import { ensureCommandLibraries } from './command-libraries.mjs';
+import { EXIT_CODES } from '../../../apps/cli/src/base/command-failure.mjs';
 import { findCommand } from '../../../apps/cli/src/commands/command-call.mjs';
 import {
   clusterUsage,
@@ -71,6 +74,16 @@ async function searchRaces(request) {
   return runRaceSearch(root, join(cacheFolder(), 'packages'), request);
 }
 
+/** @returns {Promise<typeof import('../../../apps/cli/src/commands/run-command.mjs')>} */
+async function loadCommands() {
+  const hasLibraries = await ensureCommandLibraries().catch((/** @type {Error} */ { message }) => {
+    console.error(message);
+    return process.exit(EXIT_CODES.unreachable);
+  });
+  const root = hasLibraries ? projectRoot : await ensureCopy(process.stderr).catch(endIfUnwritable);
+  return import(pathToFileURL(join(root, 'apps/cli/src/commands/run-command.mjs')).href);
+}
+
 /** @param {string[]} args */
 function read(args) {
   if (args[0] === 'cluster') {
@@ -85,7 +98,7 @@ function read(args) {
 async function main() {
   const found = findCommand(process.argv.slice(2));
   if (found !== undefined) {
-    const { runCommand } = await import('../../../apps/cli/src/commands/run-command.mjs');
+    const { runCommand } = await loadCommands();
     return runCommand(found.name, found.args, searchRaces);
   }
   if (process.argv[2] === 'lesson') return lesson(process.argv.slice(3));

@@ -1,6 +1,7 @@
-// Text and JSON as people save them. These commands run before anything is installed, so they cannot use the
+// Text and JSON as people save them. These commands run on Node 20 without a build, so they cannot use the
 // readers of packages/core.
 import { buffer } from 'node:stream/consumers';
+import { getNodeValue, parseTree, printParseErrorCode, visit } from 'jsonc-parser';
 import { unreadable } from './command-failure.mjs';
 
 /**
@@ -47,36 +48,6 @@ export const readStandardInput = async () =>
   decodeText(await buffer(process.stdin), STANDARD_INPUT);
 
 /**
- * Whether some JSON begins with the text.
- *
- * @param {string} text
- */
-function beginsJson(text) {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch (error) {
-    const position = /JSON at position (\d+)(?: \(.*\))?$/u.exec(String(error))?.[1];
-    return Number(position) >= text.length || String(error).endsWith('end of JSON input');
-  }
-}
-
-/**
- * Searches the offset of the first error, because `JSON.parse` tells it only for some kinds.
- *
- * @param {string} text
- */
-function offsetOfSyntaxError(text) {
-  let [good, bad] = [0, text.length + 1];
-  while (bad - good > 1) {
-    const middle = (good + bad) >>> 1;
-    if (beginsJson(text.slice(0, middle))) good = middle;
-    else bad = middle;
-  }
-  return good;
-}
-
-/**
  * @param {string} before
  * @param {string} rest
  */
@@ -93,72 +64,82 @@ function describeSyntaxError(before, rest) {
   return `${shown} is not expected here`;
 }
 
+/** The errors that the character at their offset does not explain. */
+const ERRORS_OF_TOKENS = new Map([
+  ['UnexpectedEndOfString', 'this quote is not closed on its line'],
+  ['UnexpectedEndOfComment', 'this comment is never closed'],
+  ['UnexpectedEndOfNumber', 'this number is incomplete'],
+  ['InvalidCharacter', 'this string has a tab or another control character'],
+  ['InvalidEscapeCharacter', 'this string has a backslash that has to be doubled'],
+  ['InvalidUnicode', 'this string has a backslash that has to be doubled'],
+]);
+
+/**
+ * @typedef {object} JsonOptions
+ * @property {string} [advice] ends a message, with a space before it
+ * @property {boolean} [hasComments] allows comments and last commas, as in files of settings
+ */
+
+/**
+ * Refuses a syntax error, and two members with one name. `JSON.parse` silently keeps the last of those,
+ * which a merge in git easily leaves.
+ *
+ * @param {string} text
+ * @param {string} file for messages
+ * @param {JsonOptions} options
+ */
+function checkJson(text, file, { advice = '', hasComments = false }) {
+  /** @type {(detail: string, offset: number) => Error} */
+  const mistake = (detail, offset) => unreadable(detail, { file, ...placeAt(text, offset) });
+  // Users cannot correct an installed package, and npm has read its files as `JSON.parse` does.
+  const mayRepeat = file.split('/').includes('node_modules');
+  /** @type {Map<string, number>[]} The offset of each member so far, in each open object. */
+  const open = [];
+  /** @type {import('jsonc-parser').JSONVisitor} */
+  const visitor = {
+    onObjectBegin: () => void open.push(new Map()),
+    onObjectEnd: () => void open.pop(),
+    onObjectProperty(name, offset) {
+      const first = open.at(-1)?.get(name);
+      open.at(-1)?.set(name, offset);
+      if (first === undefined || mayRepeat) return;
+      const has = `has ${JSON.stringify(name)}, on line ${placeAt(text, first).line}`;
+      throw mistake(`This object already ${has}. Combine the two, or remove one.`, offset);
+    },
+    onError(code, offset) {
+      const what =
+        ERRORS_OF_TOKENS.get(printParseErrorCode(code)) ??
+        describeSyntaxError(text.slice(0, offset), text.slice(offset));
+      throw mistake(`This is not JSON: ${what}.${advice}`, offset);
+    },
+  };
+  visit(text, visitor, { disallowComments: !hasComments, allowTrailingComma: hasComments });
+}
+
 /**
  * @param {string} text
  * @param {string} file for messages
- * @param {string} [advice]
+ * @param {JsonOptions} options
  * @returns {unknown}
  */
-function parseJson(text, file, advice = '') {
-  let value;
+function parseJson(text, file, options) {
   try {
-    value = JSON.parse(text);
-  } catch {
-    const offset = offsetOfSyntaxError(text);
-    const what = describeSyntaxError(text.slice(0, offset), text.slice(offset));
-    throw unreadable(`This is not JSON: ${what}.${advice}`, { file, ...placeAt(text, offset) });
-  }
-  // Users cannot correct an installed package, and npm has read its files as `JSON.parse` does.
-  if (!file.split('/').includes('node_modules')) refuseRepeatedMember(text, file);
-  return value;
-}
-
-/**
- * Yields each member and item of valid JSON, with the path to it. The path is reused for the next one.
- *
- * @param {string} text
- * @returns {Generator<{ steps: readonly (string | number)[], offset: number }>}
- */
-function* fieldsIn(text) {
-  /** @type {(string | number)[]} */
-  const steps = [];
-  let previous = '';
-  for (const { 0: token, index = 0 } of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+|\S/gu)) {
-    const step = steps.at(-1);
-    if (/^[{[,]$/u.test(previous) && token !== '}' && token !== ']') {
-      steps[steps.length - 1] = typeof step === 'number' ? step + 1 : JSON.parse(token);
-      yield { steps, offset: index };
-    }
-    if (token === '{' || token === '[') steps.push(token === '[' ? -1 : '');
-    if (token === '}' || token === ']') steps.pop();
-    previous = token;
+    checkJson(text, file, options);
+    const tree = options.hasComments && parseTree(text);
+    // The library's objects have no prototype. Their clones are ordinary ones.
+    return tree ? structuredClone(getNodeValue(tree)) : JSON.parse(text);
+  } catch (error) {
+    // The library is recursive.
+    throw error instanceof RangeError ? tooDeep(file) : error;
   }
 }
 
-/**
- * `JSON.parse` silently keeps the last of two members with one name, which a merge in git easily leaves.
- *
- * @param {string} text valid JSON
- * @param {string} file for messages
- */
-function refuseRepeatedMember(text, file) {
-  /** @type {Map<string, number>[]} The offset of each member so far, in the open object of each depth. */
-  const open = [];
-  for (const { steps, offset } of fieldsIn(text)) {
-    open.length = steps.length;
-    const name = steps.at(-1);
-    if (typeof name !== 'string') continue;
-    const members = (open[steps.length - 1] ??= new Map());
-    const first = members.get(name);
-    if (first !== undefined)
-      throw unreadable(
-        `This object already has ${JSON.stringify(name)}, on line ${placeAt(text, first).line}. ` +
-          'Combine the two, or remove one.',
-        { file, ...placeAt(text, offset) },
-      );
-    members.set(name, offset);
-  }
-}
+/** The server's limit on nesting, which it would report without a file. */
+export const DEPTH_MAX = 500;
+
+/** @param {string} file */
+export const tooDeep = (file) =>
+  unreadable(`This is nested more than ${DEPTH_MAX} levels deep. Flatten it.`, { file });
 
 /**
  * Parses a value that was typed in a shell, which takes the quotes off a string.
@@ -167,23 +148,9 @@ function refuseRepeatedMember(text, file) {
  * @param {string} file for messages
  */
 export const parseJsonValue = (text, file) =>
-  parseJson(text, file, /^\s*[^\s"[{]/u.test(text) ? ` A string needs quotes: '"…"'.` : '');
-
-const TEXT = String.raw`"(?:[^"\\\n]|\\.)*"`;
-const COMMENT = new RegExp(String.raw`${TEXT}|//.*|/\*[^]*?\*/`, 'gu');
-const LAST_COMMA = new RegExp(String.raw`${TEXT}|,(?=\s*[\]}])`, 'gu');
-
-/** @param {string} found */
-const blankUnlessText = (found) =>
-  found.startsWith('"') ? found : found.replaceAll(/[^\n]/gu, (one) => ' '.repeat(one.length));
-
-/**
- * Erases the comments and last commas that files of settings may have. All else keeps its place.
- *
- * @param {string} text
- */
-export const withoutComments = (text) =>
-  text.replaceAll(COMMENT, blankUnlessText).replaceAll(LAST_COMMA, blankUnlessText);
+  parseJson(text, file, {
+    advice: /^\s*[^\s"[{]/u.test(text) ? ` A string needs quotes: '"…"'.` : '',
+  });
 
 /**
  * @param {unknown} value
@@ -195,12 +162,12 @@ export const isObject = (value) =>
 /**
  * @param {string} text
  * @param {string} file for messages
- * @param {string} [advice] ends the message, with a space before it
+ * @param {JsonOptions} [options]
  */
-export function parseJsonObject(text, file, advice = '') {
-  const value = parseJson(text, file, advice);
+export function parseJsonObject(text, file, options = {}) {
+  const value = parseJson(text, file, options);
   if (isObject(value)) return value;
-  throw unreadable(`This must be a JSON object: { … }.${advice}`, {
+  throw unreadable(`This must be a JSON object: { … }.${options.advice ?? ''}`, {
     file,
     ...placeOfField(text, []),
   });
@@ -226,11 +193,17 @@ export function withFields(text, fields) {
  * @param {readonly string[]} path
  */
 export function placeOfField(text, path) {
-  let found = { depth: 0, offset: text.search(/\S/u) };
-  for (const { steps, offset } of fieldsIn(text))
-    if (steps.length > found.depth && steps.every((segment, at) => String(segment) === path[at]))
-      found = { depth: steps.length, offset };
-  return placeAt(text, found.offset);
+  let node = parseTree(text);
+  let offset = node?.offset ?? 0;
+  for (const step of path) {
+    const isOfObject = node?.type === 'object';
+    const found = node?.children?.find(
+      ({ children }, at) => (isOfObject ? children?.[0]?.value : String(at)) === step,
+    );
+    offset = found?.offset ?? offset;
+    node = isOfObject ? found?.children?.[1] : found;
+  }
+  return placeAt(text, offset);
 }
 
 /**

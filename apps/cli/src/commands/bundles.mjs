@@ -163,7 +163,10 @@ export async function importBundle(call) {
   if (bytes.toString('latin1', 0, BACKUP_BEGINNING.length) === BACKUP_BEGINNING)
     throw wrongUsage(`${file} is a backup, not a bundle. \`stormglass restore\` accepts backups.`);
   const text = decodeText(bytes, file);
-  const { blobs } = blobsBeside(path, parseJsonObject(text, file, ONLY_BUNDLES)['functions']);
+  const { blobs } = blobsBeside(
+    path,
+    parseJsonObject(text, file, { advice: ONLY_BUNDLES })['functions'],
+  );
   // The server may have the others, and otherwise names them.
   const present = blobs.filter((blob) => existsSync(blob.path));
   if (!call.options['dry-run']) await uploadBlobs(call.server, present);

@@ -1,9 +1,8 @@
 // The commands that work with a folder or a running server: their arguments, their help, and reading a
-// command line.
+// command line. The launcher imports this file before the libraries are installed.
 import { parseArgs } from 'node:util';
 import { wrongUsage } from '../base/command-failure.mjs';
 import { Server, URL_DEFAULT } from '../base/server.mjs';
-import { findEnvironment } from '../folder/settings.mjs';
 
 const OPTIONS = /** @type {const} */ ({
   url: { type: 'string' },
@@ -554,9 +553,10 @@ const unshielded = (text) => text.replace(SHIELD, '');
  * @param {CommandName} name
  * @param {readonly string[]} args
  * @param {NodeJS.ProcessEnv} env
+ * @param {(name: string, folder: string) => { url: string }} findEnvironment for `--env`
  * @returns {CommandCall | 'help'}
  */
-export function readCall(name, args, env) {
+export function readCall(name, args, env, findEnvironment) {
   const shielded = args.map((arg) => (/^-\d/u.test(arg) ? SHIELD + arg : arg));
   const config = /** @type {const} */ ({
     args: shielded,

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { findEnvironment } from '../folder/settings.mjs';
 import { findCommand, readCall } from './command-call.mjs';
 
 function read(line: string, env = {}) {
   const { name, args } = findCommand(line.split(' '))!;
-  return readCall(name, args, env);
+  return readCall(name, args, env, findEnvironment);
 }
 
 test.each(['', 'class', '--data-dir export', 'cluster export d', 'constructor'])(

@@ -1,11 +1,9 @@
-// Runs one of the commands of docs/reference/cli.md. They only speak HTTP, and need nothing installed, except
-// `races`, whose search the launcher runs.
+// Runs one of the commands of docs/reference/cli.md. They only speak HTTP, except `races`, whose search the
+// launcher runs.
 import { createApiKey, deleteApiKey, listApiKeys } from './api-keys.mjs';
-import { exportSpace, importBundle } from './bundles.mjs';
 import { cancel, retry } from './change-runs.mjs';
 import { helpOf, isCommand, listOfGroup, readCall, usageOf } from './command-call.mjs';
 import { EXIT_CODES, failureOf } from '../base/command-failure.mjs';
-import { deploy, rollback } from './deploy.mjs';
 import { hold, holds, unhold } from './holds.mjs';
 import { addHosts, listHosts, removeHosts } from './hosts.mjs';
 import { forget } from './forget.mjs';
@@ -16,22 +14,27 @@ import { logs } from './logs.mjs';
 import { move } from './move.mjs';
 import { endWithReader, print, remark, report } from '../base/output.mjs';
 import { deleteIndex, listIndexes, query } from './queries.mjs';
-import { races } from './races.mjs';
 import { reach } from './reach.mjs';
-import { replay } from './replay.mjs';
 import { resume } from './resume.mjs';
 import { runs } from './runs.mjs';
 import { deleteSecret, listSecrets, setSecret } from './secrets.mjs';
+import { findEnvironment } from '../folder/settings.mjs';
 import { createToken, deleteToken, listTokens } from './tokens.mjs';
 
+/**
+ * The commands that read a whole folder are loaded on use, so that their libraries delay no other command.
+ *
+ * @type {Record<import('./command-call.mjs').CommandName,
+ *   (call: import('./command-call.mjs').CommandCall, search: import('./races.mjs').SearchRaces) => unknown>}
+ */
 const RUNNERS = {
   new: newProject,
   init,
-  deploy,
-  rollback,
+  deploy: async (call) => (await import('./deploy.mjs')).deploy(call),
+  rollback: async (call) => (await import('./deploy.mjs')).rollback(call),
   invoke,
-  races,
-  replay,
+  races: async (call, search) => (await import('./races.mjs')).races(call, search),
+  replay: async (call) => (await import('./replay.mjs')).replay(call),
   reach,
   resume,
   runs,
@@ -48,8 +51,8 @@ const RUNNERS = {
   'index list': listIndexes,
   'index delete': deleteIndex,
   forget,
-  export: exportSpace,
-  import: importBundle,
+  export: async (call) => (await import('./bundles.mjs')).exportSpace(call),
+  import: async (call) => (await import('./bundles.mjs')).importBundle(call),
   'secret set': setSecret,
   'secret list': listSecrets,
   'secret delete': deleteSecret,
@@ -78,7 +81,7 @@ export async function runCommand(name, args, searchRaces) {
     return isAsked ? 0 : EXIT_CODES.wrongInput;
   }
   try {
-    const call = readCall(name, args, process.env);
+    const call = readCall(name, args, process.env, findEnvironment);
     const exitCode = await (call === 'help'
       ? print(helpOf(name))
       : RUNNERS[name](call, searchRaces));

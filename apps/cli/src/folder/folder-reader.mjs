@@ -18,14 +18,15 @@ import { parseToml } from '../base/toml.mjs';
 import { isIgnored, mayHaveComments } from './folder-layout.mjs';
 import {
   decodeText,
+  DEPTH_MAX,
   isObject,
   parseJsonObject,
   placeOfField,
-  withoutComments,
+  tooDeep,
 } from '../base/user-text.mjs';
 
-/** The server's limit, which it would report without a file. It allows a definition two levels more. */
-const [DEPTH_MAX, DEPTH_SPARE] = [500, 2];
+/** The server allows a definition two levels more than a value. */
+const DEPTH_SPARE = 2;
 
 /**
  * @param {unknown} value
@@ -221,11 +222,11 @@ export class FolderReader {
    */
   object(path) {
     if (this.kindOf(path) !== 'file') return {};
-    const object = this.#objects.get(path) ?? parseJsonObject(this.#json(path), path);
+    const object =
+      this.#objects.get(path) ??
+      parseJsonObject(this.text(path), path, { hasComments: mayHaveComments(path) });
     if (!this.#objects.has(path) && isDeeperThan(object, DEPTH_MAX + DEPTH_SPARE))
-      throw unreadable(`This is nested more than ${DEPTH_MAX} levels deep. Flatten it.`, {
-        file: path,
-      });
+      throw tooDeep(path);
     this.#objects.set(path, object);
     return object;
   }
@@ -237,11 +238,6 @@ export class FolderReader {
     return table;
   }
 
-  /** @param {string} path */
-  #json(path) {
-    return mayHaveComments(path) ? withoutComments(this.text(path)) : this.text(path);
-  }
-
   /**
    * The place of a field in a JSON file.
    *
@@ -249,7 +245,7 @@ export class FolderReader {
    * @param {readonly string[]} path
    */
   placeOf(file, path) {
-    return { file, ...placeOfField(this.#json(file), path) };
+    return { file, ...placeOfField(this.text(file), path) };
   }
 
   /**

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { findEnvironment } from './settings.mjs';
 import { readCall } from '../commands/command-call.mjs';
 import { bundleIn, type Files, folderWith, PY, sentFrom } from '../testkit/folders.ts';
 import { FolderReader } from './folder-reader.mjs';
@@ -68,9 +69,15 @@ test('only functions are functions, each with the files and packages that it imp
 
 test.each([
   [{ 'dags/d.json': '{\n "nodes": [1,]}' }, /^dags\/d\.json:2:14: .*comma/u],
-  [{ 'dags/d.json': '{"a": tru }' }, /^dags\/d\.json:1:10: /u],
+  [{ 'dags/d.json': '{"a": tru }' }, /^dags\/d\.json:1:7: /u],
   [{ 'dags/d.json': '{\n // why\n}' }, /^dags\/d\.json:2:2: .*comments/u],
-  [{ 'dags/d.json': '{"a": "b' }, /^dags\/d\.json:1:9: .*ends too early/u],
+  [{ 'dags/d.json': '{"a": "b' }, /^dags\/d\.json:1:7: .*quote is not closed/u],
+  [{ 'dags/d.json': '{"a": ' }, /^dags\/d\.json:1:7: .*ends too early/u],
+  [{ 'dags/d.json': String.raw`{"a": "C:\data"}` }, /^dags\/d\.json:1:7: .*backslash/u],
+  [
+    { 'stormglass.json': '{/* 😀 */ "env": {},\n // why\n "envs": {},}' },
+    /^stormglass\.json:3:2: /u,
+  ],
   [{ 'triggers/t.json': ' []' }, /^triggers\/t\.json:1:2: .*object/u],
   [{ 'functions/a.ts': F }, /^functions\/a\.ts: functions\/a\.js also defines the function a\./u],
   [{ 'functions/b.js': Buffer.from('\n// Köln', 'latin1') }, /^functions\/b\.js:2:5: .*UTF-8/u],
@@ -83,6 +90,14 @@ test.each([
   ],
 ])('%j is a mistake with a place', (files, message) => {
   expect(() => read(folderWith({ 'functions/a.js': F, ...files }))).toThrow(message);
+});
+
+test.each([600, 100_000])('a file that is nested %i levels deep is refused', (depth) => {
+  const text = `{"a": ${'['.repeat(depth)}${']'.repeat(depth)}}`;
+  for (const file of ['dags/d.json', 'stormglass.json'])
+    expect(() => read(folderWith({ 'functions/a.js': F, [file]: text }))).toThrow(
+      `${file}: This is nested more than 500 levels deep`,
+    );
 });
 
 test('different objects may have members of one name', () => {
@@ -261,10 +276,22 @@ test.each([
   [classicYarnLock('"@a/leaf@^1", "@a/leaf@~1.0"', 'integrity sha512-a+/=')],
   [classicYarnLock('"other@npm:@a/leaf@^1"', 'integrity "sha512-a+/="')],
   [BUN_LOCK],
+  [
+    {
+      'pnpm-lock.yaml': `---\na: 1\n---\npackages:\n    '@a/leaf@1.0.1':\n        resolution:\n            integrity: sha512-a+/=`,
+    },
+  ],
 ])('the integrity of every lock file is sent: %j', (files) => {
   expect(importing(['@a/leaf'], { ...LEAF, ...files }).project.lock).toEqual({
     '@a/leaf@1.0.1': { integrity: 'sha512-a+/=' },
   });
+});
+
+test('a lock file with a merge conflict is a mistake with a place', () => {
+  const lock = pnpmLock(`'@a/leaf@1.0.1'`, undefined, '<<<<<<< HEAD\n  a@1.0.0: {}\n=======');
+  expect(() => importing(['@a/leaf'], { ...LEAF, ...lock })).toThrow(
+    /^pnpm-lock\.yaml:\d+:\d+: This is not YAML/u,
+  );
 });
 
 const PATCHED = /^@a\/leaf is patched \(/u;
@@ -427,7 +454,7 @@ test("a function has the variables of all, then the environment's, then its own"
 test('--env chooses the server, also from a folder further down', () => {
   const folder = join(folderWith(WITH_ENVIRONMENTS), 'functions');
   const call = (...args: string[]) =>
-    readCall('deploy', [folder, ...args], { STORMGLASS_URL: 'http://other' });
+    readCall('deploy', [folder, ...args], { STORMGLASS_URL: 'http://other' }, findEnvironment);
   expect(call('--env', 'live')).toMatchObject({ server: { address: 'https://live.example' } });
   expect(call('--env=live', '--url=host:1')).toMatchObject({
     server: { address: 'http://host:1' },

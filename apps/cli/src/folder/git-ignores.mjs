@@ -2,71 +2,23 @@
 // `git check-ignore` would need git and a repository, which a folder in a container or a tarball lacks.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve, sep } from 'node:path';
-import { sourceOf } from './path-patterns.mjs';
+import ignore from 'ignore';
+
+/** @typedef {import('./folder-reader.mjs').FolderReader} FolderReader */
 
 /**
- * @typedef {import('./folder-reader.mjs').FolderReader} FolderReader
- * @typedef {{ pattern: RegExp, isNegated: boolean, isForFolders: boolean }} Rule
+ * A matcher for the paths that are `depth` folders below the rules. The library would also report a path
+ * whose folder is ignored, so further rules take those folders back.
+ *
+ * @param {readonly string[]} texts of which the last rule that fits wins
+ * @param {number} depth
  */
-
-/** Git's patterns have these beyond those of stormglass.json: an escape, any character, and a class. */
-const EXTENDED_WILDCARDS = /(\\.|\?|\[[!^]?\]?(?:\[:[a-z]+:\]|\\.|[^\\\]])*\])/u;
-const CLASS_MEMBERS = /\[:(?<name>[a-z]+):\]|\\?(?<from>.)(?:-\\?(?<to>.))?/gu;
-
-/** Git's named classes have only ASCII. */
-const NAMED_CLASSES = new Map([
-  ['alnum', 'A-Za-z0-9'],
-  ['alpha', 'A-Za-z'],
-  ['blank', String.raw` \t`],
-  ['cntrl', String.raw`\x00-\x1f\x7f`],
-  ['digit', '0-9'],
-  ['graph', '!-~'],
-  ['lower', 'a-z'],
-  ['print', ' -~'],
-  ['punct', String.raw`!-\/:-@\[-\x60\{-~`],
-  ['space', String.raw` \t\n\r`],
-  ['upper', 'A-Z'],
-  ['xdigit', '0-9A-Fa-f'],
-]);
-
-/** @param {string} character */
-const literal = (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`;
-
-/** @param {string} sign */
-function sourceOfSign(sign) {
-  if (sign === '?') return '[^/]';
-  if (!sign.startsWith('[')) return literal(sign.slice(1));
-  const isNegated = /^\[[!^]/u.test(sign);
-  const members = Array.from(sign.slice(isNegated ? 2 : 1, -1).matchAll(CLASS_MEMBERS), (found) => {
-    const { name, from = '', to = from } = found.groups ?? {};
-    if (name !== undefined) return NAMED_CLASSES.get(name) ?? '';
-    return `${literal(from)}-${literal(to < from ? from : to)}`;
-  });
-  return `(?!/)[${isNegated ? '^' : ''}${members.join('')}]`;
+function matcherOf(texts, depth) {
+  const folders = Array.from({ length: depth }, (_, at) => `!/${'*/'.repeat(at + 1)}`);
+  const matcher = ignore({ ignorecase: false, allowRelativePaths: true });
+  for (const text of texts) matcher.add(text);
+  return matcher.add(folders);
 }
-
-/**
- * @param {string} line
- * @returns {Rule[]} none for a comment or an empty line
- */
-function rulesOf(line) {
-  const [, negation, glob = '', slash] = /^(!?)(.*?)(\/?)(?<!\\)\s*$/u.exec(line) ?? [];
-  if (glob === '' || line.startsWith('#')) return [];
-  const source = glob
-    .replace(/^\//u, '')
-    .split(EXTENDED_WILDCARDS)
-    .map((part, at) => (at % 2 === 0 ? sourceOf(part) : sourceOfSign(part)))
-    .join('');
-  const pattern = new RegExp(`${glob.includes('/') ? '^' : '(?:^|/)'}${source}$`, 'u');
-  return [{ pattern, isNegated: negation === '!', isForFolders: slash === '/' }];
-}
-
-/** @param {string} text */
-const rulesOfFile = (text) =>
-  text
-    .replace('\uFEFF', '')
-    .split(/\r?\n/u)
-    .flatMap((line) => rulesOf(line));
 
 /** @param {string} file */
 const textIfFile = (file) =>
@@ -104,31 +56,32 @@ function repositoryOf(folder) {
 function gitIgnoresIn(reader) {
   const root = resolve(reader.folder);
   const repository = repositoryOf(root);
-  const excluded = rulesOfFile(excludeListOf(repository));
+  const excluded = excludeListOf(repository);
   const above = relative(repository, root).split(sep).filter(Boolean);
-  /** @type {Map<string, readonly Rule[]>} */
+  /** @type {Map<string, ReturnType<typeof matcherOf>>} */
   const known = new Map();
-  /** @param {readonly string[]} steps from the repository to a folder */
-  const rulesIn = (steps) => {
+  /**
+   * @param {readonly string[]} steps from the repository to a folder
+   * @param {number} depth
+   */
+  const matcherIn = (steps, depth) => {
     const file = posix.relative(posix.join('/', ...above), posix.join('/', ...steps, '.gitignore'));
     const read = () => (reader.kindOf(file) === 'file' ? reader.bytes(file).toString() : '');
-    // The last rule that fits wins, so each .gitignore wins over the repository's own list.
-    const rules = known.get(file) ?? [
-      ...(steps.length === 0 ? excluded : []),
-      ...rulesOfFile(read()),
-    ];
-    known.set(file, rules);
-    return rules;
+    const key = `${depth} ${file}`;
+    const matcher =
+      known.get(key) ?? matcherOf([steps.length === 0 ? excluded : '', read()], depth);
+    known.set(key, matcher);
+    return matcher;
   };
   return (path, isFolder) => {
     const steps = [...above, ...path.split('/')];
-    const fitting = steps.flatMap((_step, at) =>
-      rulesIn(steps.slice(0, at)).filter(
-        ({ pattern, isForFolders }) =>
-          (isFolder || !isForFolders) && pattern.test(steps.slice(at).join('/')),
+    const verdicts = steps.map((_step, at) =>
+      matcherIn(steps.slice(0, at), steps.length - at - 1).test(
+        `${steps.slice(at).join('/')}${isFolder ? '/' : ''}`,
       ),
     );
-    return fitting.at(-1)?.isNegated === false;
+    // The nearest .gitignore with a rule that fits wins.
+    return verdicts.findLast(({ ignored, unignored }) => ignored || unignored)?.ignored === true;
   };
 }
 

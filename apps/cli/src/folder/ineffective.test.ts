@@ -111,5 +111,7 @@ test('versions are ordered as pip orders them', () => {
     allows('~=1.4', '2.0'),
     allows('==1.*', '1.7'),
     allows('==1.0', '1.0+cpu'),
-  ]).toEqual([false, false, true, true]);
+    allows('>1.0rc1', '1.0'),
+    allows('==1.0+cpu', '1.0+gpu'),
+  ]).toEqual([false, false, true, true, true, false]);
 });

@@ -1,6 +1,8 @@
-// What the lock files of pnpm, Yarn and Bun say about each package. The command has no dependencies, so
-// it reads these files by their lines, which the tools write in one layout.
+// What the lock files of pnpm, Yarn and Bun say about each package.
 import { posix } from 'node:path';
+import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
+import { unreadable } from '../base/command-failure.mjs';
+import { tableAt, textsAt } from '../base/toml.mjs';
 import { isObject } from '../base/user-text.mjs';
 
 /**
@@ -16,23 +18,20 @@ const INTEGRITY = /\bintegrity:? "?((?:sha\d+-[\w+/=]+ ?)*sha\d+-[\w+/=]+)/u;
 const VERSION = /^\d+\.\d+\.\d[\w.+-]*$/u;
 
 /**
- * The keys at this depth that have lines below them, each with its text.
+ * The documents of a YAML file, in which every scalar is text.
  *
  * @param {string} text
- * @param {number} indent
+ * @param {string} file for messages
  */
-const blocksOf = (text, indent) =>
-  text.split(new RegExp(`^(?= {${indent}}[^\\s#:])`, 'mu')).map((block) => ({
-    key: (/^.*/u.exec(block)?.[0] ?? '').replaceAll(/^\s*(?:\? )?['"]?|['"]?:(?: \{\})?\s*$/gu, ''),
-    block,
-  }));
-
-/**
- * @param {string} block
- * @param {string} field
- */
-const fieldOf = (block, field) =>
-  new RegExp(`^ {2}(?: {2})?${field}:? ['"]?([^'"\\s]+)`, 'mu').exec(block)?.[1];
+function parseYaml(text, file) {
+  try {
+    return loadAll(text, { schema: FAILSAFE_SCHEMA });
+  } catch (error) {
+    if (!(error instanceof YAMLException)) throw error;
+    const place = error.mark && { line: error.mark.line + 1, column: error.mark.column + 1 };
+    throw unreadable(`This is not YAML: ${error.reason}. Install again.`, { file, ...place });
+  }
+}
 
 /**
  * A name, and what follows its `@`.
@@ -48,21 +47,20 @@ export function splitAtVersion(text) {
 /**
  * A key is `/name/1.0.0_peers` in format 5, `/name@1.0.0(peers)` in 6, and has no slash before it in 9.
  *
- * @param {string} text
+ * @param {unknown} lock
  * @returns {LockedVersion[]}
  */
-const ofPnpm = (text) =>
-  blocksOf(text, 0)
-    .filter(({ key }) => key === 'packages' || key === 'snapshots')
-    .flatMap(({ block }) => blocksOf(block, 2).slice(1))
-    .map(({ key, block }) => {
+const ofPnpm = (lock) =>
+  ['packages', 'snapshots']
+    .flatMap((list) => Object.entries(tableAt(lock, list)))
+    .map(([key, entry]) => {
       const [, name = '', version = ''] = /^\/?((?:@[^/]+\/)?[^@/]+)[@/]([^(_]*)/u.exec(key) ?? [];
-      const integrity = INTEGRITY.exec(block)?.[1];
+      const [integrity] = textsAt(entry, 'resolution', 'integrity');
       return {
-        name: fieldOf(block, 'name') ?? name,
-        version: VERSION.test(version) ? version : /^ {4}version: (\S+)/mu.exec(block)?.[1],
+        name: textsAt(entry, 'name')[0] ?? name,
+        version: VERSION.test(version) ? version : textsAt(entry, 'version')[0],
         integrity,
-        isPatched: isPatchedByPnpm(key) || fieldOf(block, 'patched') === 'true',
+        isPatched: isPatchedByPnpm(key) || textsAt(entry, 'patched').includes('true'),
         isFromElsewhere: integrity === undefined && !VERSION.test(version),
       };
     });
@@ -75,11 +73,13 @@ const ofPnpm = (text) =>
 const isPatchedByPnpm = (key) => /^[^(]*\(patch_hash=/u.test(key);
 
 /**
- * @param {{ key: string, block: string }} entry
+ * Yarn 1 has a format of its own, which is not YAML.
+ *
+ * @param {string} block a line with the ranges of one package, and its indented fields
  * @returns {LockedVersion}
  */
-function ofClassicYarn({ key, block }) {
-  const [alias, range] = splitAtVersion(key.split(/"?, /u)[0] ?? '');
+function ofClassicYarn(block) {
+  const [alias, range] = splitAtVersion(/^"?(.*?)"?(?:, |:\s*$)/mu.exec(block)?.[1] ?? '');
   const resolved = /^ {2}resolved "?([^"\s]+)/mu.exec(block)?.[1] ?? '';
   // Before Yarn 1.10 an archive's only hash was this one.
   const sha1 = /\.tgz#([\da-f]{40})$/u.exec(resolved)?.[1];
@@ -89,7 +89,7 @@ function ofClassicYarn({ key, block }) {
   const isAlias = /^npm:[^\d^~<>=*]/u.test(range);
   return {
     name: isAlias ? splitAtVersion(range.slice('npm:'.length))[0] : alias,
-    version: fieldOf(block, 'version'),
+    version: /^ {2}version "?([^"\s]+)/mu.exec(block)?.[1],
     integrity,
     isFromElsewhere: integrity === undefined && !isAlias && /[:/]/u.test(range),
   };
@@ -98,14 +98,14 @@ function ofClassicYarn({ key, block }) {
 /**
  * Its `checksum` is that of an archive which Yarn packs itself, and no registry has.
  *
- * @param {{ block: string }} entry
+ * @param {unknown} entry
  * @returns {LockedVersion}
  */
-function ofModernYarn({ block }) {
-  const [name, source] = splitAtVersion(fieldOf(block, 'resolution') ?? '');
+function ofModernYarn(entry) {
+  const [name, source] = splitAtVersion(textsAt(entry, 'resolution')[0] ?? '');
   return {
     name,
-    version: fieldOf(block, 'version'),
+    version: textsAt(entry, 'version')[0],
     // Yarn's own patches only teach a few packages its way of resolving.
     isPatched: source.startsWith('patch:') && !/#(?:~|optional!)?builtin<[^>]*>::/u.test(source),
     isFromElsewhere: !/^(?:npm|patch):/u.test(source),
@@ -136,8 +136,9 @@ export function readLockFile(reader, file) {
   if (name === 'bun.lockb') return [];
   if (name === 'bun.lock') return ofBun(reader.object(file));
   const text = reader.text(file);
-  if (name === 'pnpm-lock.yaml') return ofPnpm(text);
-  return blocksOf(text, 0).map(isOfModernYarn(text) ? ofModernYarn : ofClassicYarn);
+  if (name === 'pnpm-lock.yaml') return parseYaml(text, file).flatMap(ofPnpm);
+  if (!isOfModernYarn(text)) return text.split(/^(?=[^\s#])/mu).map(ofClassicYarn);
+  return Object.values(tableAt(parseYaml(text, file)[0])).map(ofModernYarn);
 }
 
 /** @param {string} text of a yarn.lock */

@@ -20,7 +20,7 @@ export const foldersOf = (path) =>
  *
  * @param {string} pattern
  */
-export const sourceOf = (pattern) =>
+const sourceOf = (pattern) =>
   pattern.replaceAll(/\*\*\/?|[$()*+.?[\\\]^{|}]/gu, (sign) => WILDCARDS.get(sign) ?? `\\${sign}`);
 
 /**

@@ -130,6 +130,16 @@ test('data that nothing names stays at home if git ignores it, or a link leads o
   ]);
 });
 
+test('the rules for data also hold in a project whose own folder is ignored', () => {
+  const files = {
+    'out/functions/f/main.py': PY,
+    'out/functions/f/a.csv': '',
+    'out/functions/f/b.pem': '',
+  };
+  const folder = folderWith({ '.git/HEAD': '', '.gitignore': 'out/\n*.pem', ...files });
+  expect(Object.keys(sentFrom(`${folder}/out`)['f'].files)).toEqual(['a.csv']);
+});
+
 test.each([
   ['dump[[:digit:]].sql', 'dump1.sql', 'dumpa.sql'],
   ['a[ _]b.csv', 'a b.csv', 'a-b.csv'],

@@ -68,6 +68,19 @@ const linesOfPoetry = (dependencies) =>
     }),
   );
 
+/**
+ * The name of a field whose range lacks its quotes. TOML reads `3.10` as the number 3.1.
+ *
+ * @param {Record<string, unknown>} project
+ */
+export const unquotedRangeOf = (project) =>
+  Object.entries({
+    'requires-python': tableAt(project, 'project')['requires-python'],
+    ...tableAt(project, 'tool', 'poetry', 'dependencies'),
+  }).find(([, written]) =>
+    [written, ...tablesAt(written).flatMap(Object.values)].some((one) => typeof one === 'number'),
+  )?.[0];
+
 /** @param {string} line a requirement */
 const nameIn = (line) => /^[\w.-]*/u.exec(line.trim())?.[0] ?? '';
 

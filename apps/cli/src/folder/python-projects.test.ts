@@ -1,6 +1,5 @@
 // The packages of a pyproject.toml and of its lock file, as uv and Poetry write them.
 import { expect, test } from 'vitest';
-import { parseToml } from '../base/toml.mjs';
 import { bundleIn, type Files, folderWith, PY, sentFrom } from '../testkit/folders.ts';
 import { FolderReader } from './folder-reader.mjs';
 import { planFolder } from './plan-folder.mjs';
@@ -52,16 +51,6 @@ other = [{ name = "pytest" }]`,
 ].join('\n');
 
 const LOCKED = { numpy: '==2.3.0', 'requests[socks]': '==3.0', idna: '==4.0', pysocks: '==4.0' };
-
-test('TOML is read in all its spellings', () => {
-  const text = `a.b = 'c:\\\\d' # note\r\n"e.f" = """\n1\\t"\\\n   2""""\n[g . h]
-i = [[1, -2.5e3], [], {j = false},]
-[[k]]\n[k.l]\nm = true\n[[k]]\n__proto__ = "\\u00e9"`;
-  expect(JSON.stringify(parseToml(text, 'a.toml'))).toBe(
-    '{"a":{"b":"c:\\\\\\\\d"},"e.f":"1\\t\\"2\\"","g":{"h":{"i":[["1","-2.5e3"],[],{"j":false}]}},' +
-      '"k":[{"l":{"m":true}},{"__proto__":"é"}]}',
-  );
-});
 
 test('a pyproject.toml gives the packages, unless a requirements.txt beside it names some', () => {
   const ranges = { numpy: '>=1.26', 'requests[socks]': '*' };
@@ -154,6 +143,11 @@ test.each<[Files, string]>([
   [{ 'pyproject.toml': '[project]\ndependencies = ["a", "b c"]' }, "'b c' is not a requirement"],
   [{ 'pyproject.toml': PROJECT, 'poetry.lock': '<<<<<<< HEAD' }, 'poetry.lock:1'],
   [{ 'pylock.toml': '=' }, 'pylock.toml:1'],
+  [{ 'pyproject.toml': '[project]\ndependencies = ["a"]\n[project]' }, 'pyproject.toml:3:2: '],
+  [
+    { 'pyproject.toml': '[tool.poetry.dependencies]\ntea = 1.10' },
+    'pyproject.toml:2:1: The version of tea is a number',
+  ],
   [
     { 'pyproject.toml': PROJECT.replace('1.26', '2.4'), 'uv.lock': UV_LOCK },
     'uv.lock: This lacks numpy>=2.4, so it is out of date',

@@ -11,6 +11,7 @@ import {
   hasDynamicDependencies,
   overridesOf,
   pythonsOf,
+  unquotedRangeOf,
 } from './python-project.mjs';
 
 /**
@@ -85,7 +86,9 @@ function namesPackages(reader, file) {
   try {
     if (file.endsWith(PROJECT_FILE))
       return (
-        dependenciesOf(reader.toml(file)).length > 0 || hasDynamicDependencies(reader.toml(file))
+        dependenciesOf(reader.toml(file)).length > 0 ||
+        hasDynamicDependencies(reader.toml(file)) ||
+        unquotedRangeOf(reader.toml(file)) !== undefined
       );
     return logicalLines(reader.text(file)).next().done !== true;
   } catch (error) {
@@ -268,6 +271,12 @@ export class Requirements {
         `Its dependencies are dynamic, and the server runs no build backend. List them in "dependencies", or in a ${REQUIREMENTS_FILE}.`,
         { file },
       );
+    const unquoted = unquotedRangeOf(project);
+    if (unquoted !== undefined) {
+      const at = text.indexOf(unquoted, unquoted === 'requires-python' ? 0 : listAt);
+      const place = { file, ...placeAt(text, Math.max(0, at)) };
+      throw unreadable(`The version of ${unquoted} is a number. Put it in quotes.`, place);
+    }
     this.#fitsPython(file);
     for (const { name, line, otherRanges } of dependenciesOf(project)) {
       this.#otherRanges.set(normalName(name), otherRanges);
