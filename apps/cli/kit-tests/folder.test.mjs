@@ -34,6 +34,14 @@ test('a Python helper among the functions is left out, as by a deploy', async ()
   assert.equal((await call('export default () => 1', undefined, helper)).result, 1);
 });
 
+test('a wrong field of a trigger is refused with its line', async () => {
+  const trigger = { 'triggers/t.json': '{"function": "f", "schedule":\n{"cron": "daily"}}' };
+  await assert.rejects(
+    call('export default () => 1', undefined, trigger),
+    /triggers\/t\.json:2:2: schedule\/cron /u,
+  );
+});
+
 test('a test gets the credentials in a result', async () => {
   assert.deepEqual((await call("export default () => ({ token: 'a' })")).result, { token: 'a' });
 });

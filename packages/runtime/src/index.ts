@@ -43,6 +43,7 @@ export { RequestAccount } from './gateway/judge/request-account.ts';
 export {
   isMarkOfRepeat,
   marksOfFindings,
+  textOfMark,
   withRemedyOfEnd,
 } from './protocol/values/request-findings.ts';
 export {

@@ -13,6 +13,7 @@
  * @property {string} [function]
  * @property {string} [dag]
  * @property {string} [trigger]
+ * @property {string} [field] the path of the wrong field in that trigger
  * @property {string} [node]
  * @property {number} [edge]
  * @property {string} [package]

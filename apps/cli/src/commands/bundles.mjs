@@ -178,12 +178,6 @@ export async function importBundle(call) {
     });
   } catch (error) {
     const { problem } = failureOf(error);
-    if (problem.type === 'names-taken') {
-      throw refused({
-        ...problem,
-        detail: problem.detail.replace('"onConflict"', '--on-conflict'),
-      });
-    }
     if (problem.errors !== undefined)
       throw refused({ ...problem, file, ...placeOfField(text, wrongFieldOf(problem)) });
     const kind = /** @type {const} */ (['trigger', 'dag', 'function']).find((one) => problem[one]);

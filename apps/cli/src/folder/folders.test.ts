@@ -137,14 +137,23 @@ test.each([
   ],
   [{ dag: 'd', errors: [{ field: '/dags/0/nodes/1/id', message: '' }] }, 'dags/d.json 2 2'],
   [{ dag: 'd', function: 'none', node: 'b' }, 'dags/d.json 2 1'],
+  [{ trigger: 't', field: 'schedule/cron' }, 'triggers/t.json 2 2'],
 ])('the refusal %j is located', (fields, place) => {
   const folder = folderWith({
     'functions/a.js': F,
     'dags/d.json': '{"nodes": [{"id": "a", "x": [{"id": "]"}]},\n{"id": "b"}]}',
     'stormglass.json': '{"functions": {"a": {\n  "memoryMb": 1}}}',
+    'triggers/t.json': '{"function": "a", "schedule":\n{"cron": "x"}}',
   });
   const { file, line, column } = bundleIn(folder).locate({ type: '', detail: '', ...fields });
   expect(`${file} ${line} ${column}`).toBe(place);
+});
+
+test('a wrong field is named by its path in its file, whatever the wording of the refusal', () => {
+  const bundle = bundleIn(folderWith({ 'functions/a.js': F, 'dags/d.json': '{"nodes": 1}' }));
+  const errors = [{ field: '/dags/0/nodes', message: 'expected array' }];
+  const { detail } = bundle.locate({ type: 'invalid-request', detail: 'No.', dag: 'd', errors });
+  expect(detail).toBe('nodes: expected array.');
 });
 
 /** The first function of a folder, which imports these names. Objects are written as JSON. */

@@ -388,11 +388,8 @@ export class FolderBundle {
     if (list === 'indexes') return this.#locateInIndex(problem, index, field);
     const isInList = LISTS.includes(list ?? '') && index !== undefined;
     const path = isInList ? field : wrongFieldOf(problem);
-    const apiDetail = isInList ? problem.detail.replace(`${list}/${index}/`, '') : problem.detail;
-    // That advice is for callers of the API.
-    const detail = apiDetail
-      .replace(/ (?:PUT it first|Send it in `files`)\.$/u, ' Check the name, or add its file.')
-      .replace(/or delete that trigger\.$/u, 'or remove its file and deploy with --prune.');
+    const said = isInList ? detailAt(problem, path) : problem.detail;
+    const detail = problem.type === 'route-taken' ? `${said} ${PRUNE_ADVICE}` : said;
     return { ...problem, detail, ...this.#placeOf(problem, path) };
   }
 
@@ -405,8 +402,7 @@ export class FolderBundle {
   #locateInIndex(problem, at, path) {
     const file = [...this.#bodies.keys()].filter((key) => key.startsWith('indexes/'))[Number(at)];
     if (file === undefined) return problem;
-    const detail = problem.detail.replace(`indexes/${at}/`, '');
-    return { ...problem, detail, ...this.#reader.placeOf(file, path) };
+    return { ...problem, detail: detailAt(problem, path), ...this.#reader.placeOf(file, path) };
   }
 
   /**
@@ -426,8 +422,7 @@ export class FolderBundle {
       path,
       edge === undefined ? [] : ['edges', String(edge)],
       nodeAt < 0 ? [] : ['nodes', String(nodeAt)],
-      // A detail may begin with its field, such as `schedule/cron`.
-      /^[a-z]+(?:\/\w+)+/u.exec(problem.detail)?.[0].split('/') ?? [],
+      problem.field?.split('/') ?? [],
       [FIELDS_OF_PROBLEMS.get(problem.type) ?? ''],
     ];
     return this.#reader.placeOf(file, guesses.find(({ length }) => length > 0) ?? []);
@@ -464,6 +459,19 @@ export class FolderBundle {
     return { file: file === undefined ? entry : posix.join(entry, '..', file), line, column };
   }
 }
+
+/**
+ * The first of a problem's `errors`, with the path inside its file instead of that inside the bundle.
+ *
+ * @param {Problem} problem
+ * @param {readonly string[]} path
+ */
+const detailAt = ({ errors, detail }, path) =>
+  errors?.[0] === undefined || path.length === 0
+    ? detail
+    : `${path.join('/')}: ${errors[0].message}.`;
+
+const PRUNE_ADVICE = 'To delete one of this folder, remove its file and deploy with --prune.';
 
 /** The field of a DAG or trigger that a problem of this type is about. */
 const FIELDS_OF_PROBLEMS = new Map([

@@ -113,7 +113,7 @@ function namesTaken(names: readonly string[]): Failure {
   const listed = names.slice(0, NAMES_SHOWN_MAX).join(', ') + (more > 0 ? ` and ${more} more` : '');
   const detail =
     `The server has ${listed} with different content, so nothing was imported. Set ` +
-    '"onConflict" to keep, replace or copy.';
+    '--on-conflict ("onConflict" in a bundle) to keep, replace or copy.';
   return { type: 'names-taken', detail, names };
 }
 

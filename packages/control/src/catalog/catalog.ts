@@ -98,7 +98,7 @@ export const NOUNS = { dag: 'DAG', function: 'function' } as const;
 
 export const notFound = (kind: DefinitionKind, name: string): Failure => ({
   type: `${kind}-not-found`,
-  detail: `No ${NOUNS[kind]} is called ${name}. PUT it first.`,
+  detail: `No ${NOUNS[kind]} is called ${name}. Check the name, or create it first.`,
   [kind]: name,
 });
 

@@ -9,6 +9,7 @@ import {
   type InvocationAnswer,
   lostWorkIn,
   type RequestMark,
+  textOfMark,
   responseStatusOf,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -57,11 +58,15 @@ const pauseMsAfter = (failures: number): number => backOffMs(failures, 100, 10_0
 
 const causeAt = (host: string): string => `The service at ${host} may not have acted exactly once.`;
 
-const concernOf = (mark: RequestMark): Concern => ({
-  type: 'repeated-request',
-  ...mark,
-  cause: causeAt(mark.host),
-});
+function concernOf(mark: RequestMark): Concern {
+  const { mayBeHarmless: _mayBeHarmless, ...fields } = mark;
+  return {
+    type: 'repeated-request',
+    ...fields,
+    message: textOfMark(mark),
+    cause: causeAt(mark.host),
+  };
+}
 
 export class Concerns {
   readonly records: RunSideRecords<Concern[]>;

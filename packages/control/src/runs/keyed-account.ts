@@ -11,6 +11,7 @@ import {
   NO_KEYED_REQUESTS,
   RequestAccount,
   type RequestMark,
+  textOfMark,
   type ResponseRecord,
 } from '@stormglass/runtime';
 import type { ControlCluster } from '../ports/cluster.ts';
@@ -86,9 +87,9 @@ export function logLines(
     cluster.emit({ kind: 'log', space, invocation, attempt, worker, ...line });
 }
 
-export const lineOfMark = ({ host, node, message: text }: RequestMark): Line => ({
+export const lineOfMark = (mark: RequestMark): Line => ({
   level: 'warn',
-  node,
-  text,
-  repeatedRequest: { host },
+  node: mark.node,
+  text: textOfMark(mark),
+  repeatedRequest: { host: mark.host },
 });

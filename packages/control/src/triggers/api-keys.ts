@@ -166,7 +166,7 @@ export class ApiKeys {
     for (const name of body.functions ?? []) {
       const definition = this.#deps.catalog.functions.find(name);
       if (definition === undefined) {
-        const detail = `No function is called ${shown(name)}. PUT it first.`;
+        const detail = `No function is called ${shown(name)}. Check the name, or create it first.`;
         return fail({ type: 'unknown-function', detail, function: name });
       }
       functions.set(idOf(definition), definition.name);

@@ -13,6 +13,7 @@ import { originOf } from '../service/origin.ts';
 import { parsePath } from './path-pattern.ts';
 import { parseRequestPath } from './request-path.ts';
 import { checkStream } from './streamed-dags.ts';
+import { invalidField } from './invalid-field.ts';
 
 export type NamedBody = z.output<typeof triggerBody> & { readonly name: string };
 
@@ -30,8 +31,11 @@ const invalid = (what: string): Failure => ({
   detail: `${what}. Correct it and send the request again.`,
 });
 
+const invalidAt = (field: string, what: string): Failure =>
+  invalidField(field, invalid(`${field}: ${what}`).detail);
+
 const unexpected = (field: string, expected: string, came: unknown): Failure =>
-  invalid(`${field}: expected ${expected}, got ${shown(came)}`);
+  invalidAt(field, `expected ${expected}, got ${shown(came)}`);
 
 const mapValues = (record: object, change: (value: unknown) => unknown): object =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));
@@ -50,8 +54,9 @@ function httpFailure({
   stream,
 }: HttpTrigger): Failure | undefined {
   if (async === true && stream === true)
-    return invalid(
-      'http/async: an endpoint that answers 202 has no response to stream. Set either "async" or "stream"',
+    return invalidAt(
+      'http/async',
+      'an endpoint that answers 202 has no response to stream. Set either "async" or "stream"',
     );
   const parsed = parsePath(path);
   if (!parsed.ok) return unexpected('http/path', parsed.expected, path);
@@ -77,7 +82,7 @@ const withoutRequired = (draft: FunctionDraft) => ({
 function checkFunction(name: string, args: object, targets: Targets): Result<string> {
   const found = targets.function(name);
   if (found === undefined) {
-    const detail = `No function is called ${shown(name)}. PUT it first.`;
+    const detail = `No function is called ${shown(name)}. Check the name, or create it first.`;
     return fail({ type: 'unknown-function', detail, function: name });
   }
   const bound = bindFunctionArguments(withoutRequired(found), encoded(args));
@@ -89,7 +94,7 @@ function checkDag(name: string, args: object, targets: Targets): Result<string> 
   if (found === undefined)
     return fail({
       type: 'unknown-dag',
-      detail: `No DAG is called ${shown(name)}. PUT it first.`,
+      detail: `No DAG is called ${shown(name)}. Check the name, or create it first.`,
       dag: name,
     });
   const flat = Object.entries(args).find(([, parameters]) => !isRecord(parameters));

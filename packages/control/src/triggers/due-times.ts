@@ -6,6 +6,7 @@ import { dateAt, startOfYearMs } from '../service/calendar.ts';
 import { shown } from '../service/json-values.ts';
 import { fail, type Failure, msOfIsoTime, must, type Result, succeed } from '@stormglass/core';
 import type * as Croner from 'croner';
+import { invalidField } from './invalid-field.ts';
 
 export interface DueTimes {
   /** Set if the schedule is due only once. */
@@ -24,7 +25,7 @@ export interface DueTimes {
 const TIME_MS_MAX = startOfYearMs(10_000) - 1;
 
 const invalid = (field: string, detail: string): Result<never> =>
-  fail({ type: 'invalid-request', detail: `schedule/${field} ${detail}` });
+  fail(invalidField(`schedule/${field}`, `schedule/${field} ${detail}`));
 
 function once(at: string): Result<DueTimes> {
   // Without an offset it is UTC.
@@ -65,7 +66,7 @@ export function ambiguousZoneOf(schedule: ScheduleTrigger): Failure | undefined 
   const timezone = ('cron' in schedule && schedule.timezone) || 'UTC';
   if (!/^[a-z]{3}$/iu.test(timezone) || SHORT_IANA_NAMES.test(timezone)) return undefined;
   const detail = `schedule/timezone takes a name such as Europe/London; ${timezone} is an abbreviation, which several zones may share.`;
-  return { type: 'invalid-request', detail };
+  return invalidField('schedule/timezone', detail);
 }
 
 /** Loaded with the first cron schedule, so that it costs other servers nothing. */

@@ -32,6 +32,7 @@ import { scheduledEventOf } from './scheduled-event.ts';
 import type { Endpoints } from '../ports/endpoints.ts';
 import { probeCluster, StallMeter } from './stall-meter.ts';
 import type { ScheduleHooks, Triggers } from './triggers.ts';
+import { invalidField } from './invalid-field.ts';
 
 /**
  * The clock is read at least this often, because timers do not notice a clock change or a computer's sleep.
@@ -139,7 +140,7 @@ export class Schedules implements ScheduleHooks {
     const everyMsMin = boundsOf(this.#deps.cluster)?.everyMsMin ?? 0;
     if (!('everyMs' in schedule) || schedule.everyMs >= everyMsMin) return undefined;
     const detail = `schedule/everyMs has to be at least ${everyMsMin} in a space; got ${schedule.everyMs}.`;
-    return { type: 'invalid-request', detail };
+    return invalidField('schedule/everyMs', detail);
   }
 
   nextRunAt(trigger: Trigger): string | undefined {

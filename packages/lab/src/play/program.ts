@@ -86,6 +86,9 @@ export interface Program extends Definitions {
   readonly responses: NonNullable<Experiment['responses']>;
 }
 
+/** A run lacks an argument that its function requires. */
+export class MissingArgumentError extends Error {}
+
 function demand(isMet: boolean, problem: string): asserts isMet {
   if (!isMet) throw new Error(problem);
 }
@@ -339,10 +342,8 @@ function bindArguments(dag: Dag, run: LabRun, definitions: Definitions): Argumen
         bound.set(name, argumentOf(value, `${node.id}.${name}`));
       }
       for (const { name, required } of parameters) {
-        demand(
-          !required || bound.has(name) || fromEdges.has(name) || hasDefault(node, name),
-          `${node.id} needs a value for ${name}.`,
-        );
+        if (required && !bound.has(name) && !fromEdges.has(name) && !hasDefault(node, name))
+          throw new MissingArgumentError(`${node.id} needs a value for ${name}.`);
       }
       return [node.id, bound];
     }),

@@ -13,6 +13,7 @@ import {
   withInterleaving,
 } from '@stormglass/contract/lab';
 import { allLevels, type ConsistencyLevel, must } from '@stormglass/core';
+import { MissingArgumentError } from '../play/program.ts';
 import { atLevel, ITSELF, OTHER_INPUTS, type Pairing, type Rivals } from './pairings.ts';
 import { type RaceStory, raceStory } from './race-story.ts';
 
@@ -43,6 +44,8 @@ export interface Trial {
   /** The search that made the first find, even if another race tells it. */
   readonly find?: SearchResult | undefined;
   readonly problem?: string | undefined;
+  /** The problem is that a run lacks an argument. */
+  readonly lacksArgument?: boolean | undefined;
 }
 
 export interface RaceReport {
@@ -180,7 +183,7 @@ export class RaceFinder {
         show({ find: result });
       }
     } catch (error) {
-      show({ problem: messageOf(error) });
+      show({ problem: messageOf(error), lacksArgument: error instanceof MissingArgumentError });
     }
   }
 

@@ -24,6 +24,19 @@ test('a mark that states isAbandoned is not judged by its message', () => {
   expect(migrateMark(mark)).toBe(mark);
 });
 
+test('the advice to declare a host harmless becomes a field of a mark, and stays in a concern', () => {
+  const message =
+    'It was sent twice. If requests to this host change nothing that matters, say ' +
+    '"stormglass host add bank --harmless".';
+  const mark = { host: 'bank', message, cases: ['a'], isAbandoned: false };
+  expect(migrateMark(mark)).toEqual({
+    ...mark,
+    message: 'It was sent twice.',
+    mayBeHarmless: true,
+  });
+  expect(migrateConcern({ ...mark, type: 'repeated-request' })).toMatchObject({ message });
+});
+
 test('migrating a mark or a concern twice equals migrating it once', () => {
   const records = fc.record(
     {

@@ -17,11 +17,22 @@ const ABANDONED_OPENINGS = [
 export const UNKNOWN_CASE = 'request unknown';
 
 /** Before format 19 a mark has no `isAbandoned`, and only its message tells. */
-export function migrateMark(mark: unknown): unknown {
+function withIsAbandoned(mark: unknown): unknown {
   if (!hasFields(mark) || mark['isAbandoned'] !== undefined) return mark;
   const { message } = mark;
   if (typeof message !== 'string') return mark;
   return { ...mark, isAbandoned: ABANDONED_OPENINGS.some((text) => message.startsWith(text)) };
+}
+
+/** How a mark's message ended before format 20, which has `mayBeHarmless` instead. */
+const HARMLESS_ENDING =
+  / If requests to this host change nothing that matters, say "stormglass host add \S+ --harmless"\.$/u;
+
+export function migrateMark(old: unknown): unknown {
+  const mark = withIsAbandoned(old);
+  if (!hasFields(mark) || typeof mark['message'] !== 'string') return mark;
+  const message = mark['message'].replace(HARMLESS_ENDING, '');
+  return message === mark['message'] ? mark : { ...mark, message, mayBeHarmless: true };
 }
 
 /** The cause of a `repeated-request` in format 17, which is all that names its host. */
@@ -35,11 +46,11 @@ export function migrateConcern(concern: unknown): unknown {
   if (!hasFields(concern) || concern['type'] !== 'repeated-request') return concern;
   const { host, cases, cause } = concern;
   if (host !== undefined && Array.isArray(cases))
-    return migrateMark(
+    return withIsAbandoned(
       cases.some(isKeylessCase) ? { ...concern, isUnknownToRetry: true } : concern,
     );
   const named = typeof cause === 'string' ? CAUSE.exec(cause)?.groups?.['host'] : undefined;
-  return migrateMark({
+  return withIsAbandoned({
     ...concern,
     host: host ?? named ?? 'unknown',
     cases: cases ?? [UNKNOWN_CASE],

@@ -79,7 +79,8 @@ function targetOf(written: string, from: SourceModule, files: SourceFiles): Targ
       return { kind: 'file', file };
     if (file?.match(/\.[jt]sx$/u) && jsxOf(files.project, file) === undefined)
       return `${specifier} has JSX. ${JSX_NEEDS}`;
-    if (file === undefined) return `The function has no file ${specifier}. Send it in \`files\`.`;
+    if (file === undefined)
+      return `The function has no file ${specifier}. Check the name, or add that file (in a request, to \`files\`).`;
     return isCode(file) || file.endsWith('.json')
       ? { kind: 'file', file }
       : `${specifier} is neither JavaScript, TypeScript nor JSON. Export its text from a module.`;

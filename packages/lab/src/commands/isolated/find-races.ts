@@ -33,6 +33,7 @@ import { judgeSchedule, playToEnd } from '../../rules/judge-schedule.ts';
 import type { RuleCode } from '../../rules/judge.ts';
 import { searchExperiment } from '../../search/search-experiment.ts';
 import { traceCallPlaces, type SourcePaths } from './call-places.ts';
+import { MissingArgumentError } from '../../play/program.ts';
 
 const PROGRESS_INTERVAL_MS = 100;
 /** The first find has decided. The other levels and further races must not hold it back for long. */
@@ -68,6 +69,8 @@ export interface ReportedRace {
 interface Trial {
   readonly result?: SearchResult | undefined;
   readonly problem?: string | undefined;
+  /** The problem is that a run lacks an argument. */
+  readonly lacksArgument?: boolean | undefined;
 }
 
 /** The further searches of one pairing whose code calls `Math.random()`. */
@@ -196,7 +199,11 @@ async function searchRule(
         levels[level] ??= await searcher.search({ ...atLevel(pairing, level), rule }, hasFind);
       finds.push({ pairing, interleaving, levels, rule });
     } catch (error) {
-      trials.push({ pairing, problem: messageOf(error) });
+      trials.push({
+        pairing,
+        problem: messageOf(error),
+        lacksArgument: error instanceof MissingArgumentError,
+      });
     }
   }
   return { trials, finds };
@@ -266,7 +273,11 @@ async function tell(
   };
 }
 
-const withoutPairing = ({ result, problem }: Trial): Trial => ({ result, problem });
+const withoutPairing = ({ result, problem, lacksArgument }: Trial): Trial => ({
+  result,
+  problem,
+  lacksArgument,
+});
 
 export async function findRaces(
   search: RaceSearch,

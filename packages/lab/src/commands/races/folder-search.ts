@@ -89,7 +89,7 @@ function answerOfRefusal(subject: string, error: unknown): FolderAnswer {
   if (!(error instanceof Refusal)) throw error;
   const { problem } = error;
   if (problem.type !== 'unplayable') return { subject, problem };
-  const hint = /needs a value/u.test(problem.detail)
+  const hint = problem.lacksArgument
     ? ` Save an example: stormglass races ${subject} '{…}' --save test/${subject.split('/')[1]}.race.json`
     : '';
   const lines = [`Not tried: ${problem.detail}${hint}`];

@@ -41,7 +41,10 @@ export interface RaceRequest extends RaceOptions {
 }
 
 /** A problem document. The command line finds the file of one that has `function` or `dag`. */
-export type RaceProblem = Omit<Failure, 'type'> & { readonly type: string };
+export type RaceProblem = Omit<Failure, 'type'> & {
+  readonly type: string;
+  readonly lacksArgument?: true;
+};
 
 export class Refusal extends Error {
   readonly problem: RaceProblem;
@@ -54,4 +57,5 @@ export class Refusal extends Error {
 
 export const wrongUsage = (detail: string) => new Refusal({ type: 'wrong-usage', detail });
 export const unreadable = (detail: string) => new Refusal({ type: 'unreadable-input', detail });
-export const unplayable = (detail: string) => new Refusal({ type: 'unplayable', detail });
+export const unplayable = (detail: string, lacksArgument = false) =>
+  new Refusal({ type: 'unplayable', detail, ...(lacksArgument && { lacksArgument }) });

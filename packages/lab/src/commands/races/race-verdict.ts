@@ -212,8 +212,9 @@ function withRaces(judged: Judged): Judgement {
 
 function withoutRaces(judged: Judged): Judgement {
   const { plan, pairings, findings, allowed, isStrict, budget } = judged;
-  const problem = findings.trials.find((trial) => trial.problem !== undefined)?.problem;
-  if (problem !== undefined) throw unplayable(problem);
+  const { problem, lacksArgument } =
+    findings.trials.find((trial) => trial.problem !== undefined) ?? {};
+  if (problem !== undefined) throw unplayable(problem, lacksArgument);
   const trials = pairings.map((pairing, index) => {
     const found = findings.trials.find((trial) => trial.pairing === index)?.result;
     const { result, remarks } = withBlindSpots(must(found, 'the result of each pairing'), judged);

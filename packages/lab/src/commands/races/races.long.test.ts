@@ -228,7 +228,9 @@ test('without arguments, finds rivals and inputs in the folder, and names what i
     'functions/greet.js': 'export default (name) => name',
     'functions/left.js': fn(`return cloud.get('stock:tea');`),
   });
-  expect(await shop.races()).toEqual(says(4, /functions\/buy\n {2}Not tried: .*value for item/u));
+  expect(await shop.races()).toEqual(
+    says(4, /functions\/buy\n {2}Not tried: .*value for item\. Save an example/u),
+  );
   await shop.races(...TEA, '--save', 'test/buy.race.json');
   expect(await shop.races()).toEqual(says(0, 'functions/buy and functions/left\n  No race'));
   shop.write({

@@ -184,6 +184,8 @@ export const requestMark = z.preprocess(
     cases: z.array(z.string()),
     /** The message is about a request of an abandoned attempt, try or run. */
     isAbandoned: z.boolean(),
+    /** Declaring the host harmless is a remedy, which `message` leaves out. */
+    mayBeHarmless: z.boolean().optional(),
     /** The stored key whose conflict made the run abandon that attempt. */
     conflictKey: z.string().optional(),
   }),

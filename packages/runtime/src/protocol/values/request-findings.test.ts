@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { findingKinds } from './keyed-requests.ts';
-import { isMarkOfRepeat, marksOfFindings } from './request-findings.ts';
+import {
+  isMarkOfRepeat,
+  marksOfFindings,
+  textOfMark,
+  withRemedyOfEnd,
+} from './request-findings.ts';
 
 test('a stored mark distinguishes a repeated or abandoned request from one that only lacks a committed response', () => {
   const ofRepeats = findingKinds.filter((kind) => {
@@ -36,3 +41,25 @@ test('a checkpoint marks the trace only for a mismatch that no later segment can
   expect(isMarked(true, clearable, final)).toBe(true);
   expect(isMarked(false, clearable)).toBe(true);
 });
+
+test.each([false, true])(
+  'a request without a key gets one remedy. With a handler: %s',
+  (hasHandler) => {
+    const finding = {
+      kind: 'open',
+      node: 'pay',
+      method: 'POST',
+      host: 'bank',
+      id: 'a',
+      isKeyless: true,
+    } as const;
+    const marks = marksOfFindings({ mismatches: [], unaccounted: [finding] }, false).map(
+      ({ mark }) => mark,
+    );
+    const text = withRemedyOfEnd(marks, { hasHandler }).map(textOfMark).join();
+    expect([text.includes('"requests"'), text.includes('--harmless')]).toEqual([
+      hasHandler,
+      !hasHandler,
+    ]);
+  },
+);

@@ -29,6 +29,10 @@ const SAME_CONTENT = 'Keep the time and random values out of the key, the URL an
 export const harmlessRemedy = (host: string): string =>
   `If requests to this host change nothing that matters, say "stormglass host add ${host} --harmless".`;
 
+/** A mark as a log and *To do* show it. */
+export const textOfMark = ({ message, host, mayBeHarmless }: RequestMark): string =>
+  mayBeHarmless === true ? `${message} ${harmlessRemedy(host)}` : message;
+
 const HANDLER_REMEDY =
   'If the onFailure handler undoes such requests, give it the port "requests". The run then ' +
   'gets no entry in To do.';
@@ -42,10 +46,11 @@ export const withRemedyOfEnd = (
   marks: readonly RequestMark[],
   { hasHandler }: { readonly hasHandler: boolean },
 ): RequestMark[] =>
-  marks.map((mark) => {
-    const message = mark.message.replace(` ${harmlessRemedy(mark.host)}`, '');
-    return hasHandler ? { ...mark, message: `${message} ${HANDLER_REMEDY}` } : mark;
-  });
+  marks.map((mark) =>
+    hasHandler
+      ? { ...mark, message: `${mark.message} ${HANDLER_REMEDY}`, mayBeHarmless: false }
+      : mark,
+  );
 
 /** Why a run has abandoned an attempt. */
 export interface Restart {
@@ -156,9 +161,10 @@ function markOf(
   return {
     host,
     node: topNodeOf(first.node),
-    message: textOf(first, all, restart) + (mayBeHarmless ? ` ${harmlessRemedy(host)}` : ''),
+    message: textOf(first, all, restart),
     cases: all.map(({ id }) => id).slice(-MARKED_CASES_MAX),
     isAbandoned,
+    ...(mayBeHarmless && { mayBeHarmless }),
     ...(conflictKey !== undefined && { conflictKey }),
   };
 }
@@ -184,7 +190,7 @@ export function marksOfFindings(
       mismatches.some(
         (one) => one.host === host && one.isTold !== true && one.clearedBy === undefined,
       );
-    const line = { level: 'warn', node: mark.node, text: mark.message } as const;
+    const line = { level: 'warn', node: mark.node, text: textOfMark(mark) } as const;
     return {
       mark,
       line: isFinal

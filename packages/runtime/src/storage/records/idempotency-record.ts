@@ -44,6 +44,7 @@ const marks = z.array(
       message: z.string(),
       cases: z.array(z.string()),
       isAbandoned: z.boolean(),
+      mayBeHarmless: z.boolean().optional(),
     }),
   ),
 );

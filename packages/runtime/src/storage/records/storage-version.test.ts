@@ -29,7 +29,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: '90baa51b',
   18: '5c21d5dc',
   19: 'f05d91ef',
-  20: '78155f5b',
+  20: 'a2f9fdb5',
 };
 
 test('the record schemas are those of this storage version', () => {

@@ -63,15 +63,8 @@ function WayThere({ problem }: { readonly problem: Problem }) {
   return null;
 }
 
-/** `line 3, column 7`, and the cycle in its order. */
-function placeText(problem: Problem): string {
-  const { line, column, cycle } = problem;
-  const parts: string[] = [];
-  if (typeof line === 'number') {
-    parts.push(typeof column === 'number' ? `line ${line}, column ${column}` : `line ${line}`);
-  }
-  if (Array.isArray(cycle) && !problem.detail.includes('→')) {
-    parts.push([...cycle, cycle[0]].map(String).join(' → '));
-  }
-  return parts.length === 0 ? '' : ` (${parts.join('; ')})`;
+/** Such as ` (line 3, column 7)`. */
+function placeText({ line, column }: Problem): string {
+  if (typeof line !== 'number') return '';
+  return typeof column === 'number' ? ` (line ${line}, column ${column})` : ` (line ${line})`;
 }
