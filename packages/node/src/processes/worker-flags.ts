@@ -5,8 +5,6 @@ export const WORKER_FLAGS = [
   '--disable-warning=ExperimentalWarning',
   // Otherwise the young generation doubles again and again under load. Isolates set their own size.
   '--scavenger-max-new-space-capacity-mb=8',
-  // `Uint8Array.toBase64`, for session tokens.
-  '--js-base-64',
   // As in the server (tools/launch/v8-flags.mjs).
   '--concurrent-turbofan-max-threads=1',
 ];

@@ -9,7 +9,7 @@ import { BUDGETS_FILE, excessesOf } from './counts.ts';
 const MAIN = fileURLToPath(new URL('count-main.ts', import.meta.url));
 
 test('each load stays within its budget', { timeout: 180_000 }, async ({ signal }) => {
-  const flags = ['--no-node-snapshot', '--js-base-64'];
+  const flags = ['--no-node-snapshot'];
   const { stdout } = await promisify(execFile)(process.execPath, [...flags, MAIN], { signal });
   const [budgets, counts] = [readFileSync(BUDGETS_FILE, 'utf8'), stdout].map((text) =>
     JSON.parse(text),
