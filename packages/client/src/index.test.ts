@@ -4,15 +4,19 @@ import {
   createClient,
   deleteDag,
   getHealth,
+  getPublish,
   getReadiness,
+  getRecordedRequest,
   getScalingHistory,
   getKey,
   getTrace,
   invokeFunction,
   listInvocations,
+  previewFunction,
   orAbsent,
   ProblemError,
   putKey,
+  putSpace,
   Session,
   unwrap,
   withRetries,
@@ -74,6 +78,31 @@ test.each(['.', '..', '../keys/k'])(
     expect(decodeURIComponent(requests[0]!.url)).toMatch(/\/dags\/(?!\.\.?$)[^/]+$/u);
   },
 );
+
+test('the arguments of a route are those of its path, then its body or its query, then options', async () => {
+  const requests = stubFetch();
+  const options = { headers: { 'x-given': 'yes' } };
+  await previewFunction(client, 'f', { source: 's' }, options);
+  await putSpace(client, 'lab', undefined, options);
+  await getPublish(client, 'd', '2', { deleted: 'x' }, options);
+  await deleteDag(client, 'd', options);
+  await getRecordedRequest(client, 'i', 'shop/pay 1', options);
+  const sent = requests.map(
+    async (one) => `${one.method} ${one.url.split('/v1')[1]} ${await one.text()}`,
+  );
+  expect(await Promise.all(sent)).toEqual([
+    'PUT /functions/f?dryRun=true {"source":"s"}',
+    'PUT /spaces/lab {}',
+    'GET /dags/d/publishes/2?deleted=x ',
+    'DELETE /dags/d ',
+    'GET /invocations/i/requests/shop%2Fpay%201 ',
+  ]);
+  expect(requests.filter(({ headers }) => !headers.has('x-given'))).toEqual([]);
+});
+
+test('a missing name is not sent as the name "undefined"', () => {
+  expect(() => deleteDag(client, undefined!)).toThrow(TypeError);
+});
 
 test.each([
   [200, 'answered instead of the server'],

@@ -8,7 +8,6 @@ export {
   type ClientOptions,
   createClient,
   type IdempotentOptions,
-  type Method,
   type Precondition,
   type RequestOptions,
   type WriteOptions,
@@ -191,6 +190,7 @@ export { getFunctionTraffic, getTraffic } from './routes/traffic.ts';
 export { deleteTrigger, getTrigger, listTriggers, putTrigger } from './routes/triggers.ts';
 export { Session, type SessionOptions } from './session.ts';
 export type {
+  Method,
   AnswerBody,
   ApiKeyBody,
   ApiKeyCreated,

@@ -2,18 +2,13 @@
  * The declaration of an API operation, without its handler: what it takes, who may call it, and its answers.
  */
 import type { IncomingHttpHeaders } from 'node:http';
-import type { AccessRole, TokenRole } from '@stormglass/contract';
+import type { AccessRole, Route, TokenRole } from '@stormglass/contract';
 import type { ProblemType } from '@stormglass/core';
 import type * as z from 'zod';
 import type { QuerySchema } from './parse-query.ts';
 import type { BodyToRead, ValuePath } from './read-body.ts';
 
-export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
-
-export interface EndpointDescription {
-  readonly method: Method;
-  /** As OpenAPI writes it: `/api/v1/functions/{name}`. */
-  readonly path: string;
+export interface EndpointDescription extends Route {
   /** False where another endpoint's route takes its requests and passes them on. */
   readonly isRouted?: boolean | undefined;
   /** The machine that answers; by default the controller. `any` holds for the requests to `main` that have no cookie. */
@@ -65,7 +60,7 @@ export interface EndpointDescription {
   readonly ignoredFields?: BodyToRead['ignoredFields'];
   /** For a WebSocket: the schemas of the client's frames and of the server's. */
   readonly frames?: { readonly up: z.ZodType; readonly down: z.ZodType } | undefined;
-  /** Description and body schema by HTTP status. */
+  /** The description by HTTP status. A success has the route's `answer`, unless it has a `schema` here. */
   readonly answers: Readonly<Record<number, { description: string; schema?: z.ZodType }>>;
   readonly problems: readonly ProblemType[];
 }

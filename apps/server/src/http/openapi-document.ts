@@ -55,10 +55,11 @@ const both = (schema: JsonObject): JsonObject => ({
   'application/msgpack': { schema },
 });
 
-function answersOf({ answers, method, path }: EndpointDescription): JsonObject {
+function answersOf({ answer, answers, method, path }: EndpointDescription): JsonObject {
   const textType = method === 'GET' ? TEXT_TYPES.get(path) : undefined;
   return Object.fromEntries(
-    Object.entries(answers).map(([status, { description, schema }]) => {
+    Object.entries(answers).map(([status, { description, schema: own }]) => {
+      const schema = own ?? (status.startsWith('2') ? answer : undefined);
       const typed = textType && { [textType]: { schema: { type: 'string' } } };
       const content =
         schema === undefined ? typed : { ...both(schemaOf(schema, 'output')), ...typed };

@@ -1,7 +1,7 @@
 /**
  * Sends one HTTP request. Responses are validated against the contract, and failures are values.
  */
-import { type Problem, problem as problemSchema } from '@stormglass/contract';
+import { type Method, type Problem, problem as problemSchema } from '@stormglass/contract';
 import { parseWithUnknownValues, type Schema } from '../unknown-values.ts';
 import { withoutTimeLimit } from './patient-dispatcher.ts';
 import { proxyProblem } from './proxy-problem.ts';
@@ -51,8 +51,6 @@ export interface ApiRequest<T> extends WriteOptions, IdempotentOptions {
   /** Whether the answer may take as long as an invocation. */
   readonly isLong?: boolean;
 }
-
-export type Method = 'GET' | 'PUT' | 'POST' | 'PATCH' | 'DELETE';
 
 /**
  * The first argument of every route function. Routes are functions, not methods, so that a bundler

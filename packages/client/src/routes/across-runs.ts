@@ -1,24 +1,20 @@
 /** Replaying runs, comparing two of them, and following a version. */
 import {
+  compareInvocationsRoute,
+  getReachRoute,
   type Reach,
-  reach,
   type ReachQuery,
   type ReplayBody,
   type Replayed,
-  replayed,
+  replayRunsRoute,
   type RunComparison,
-  runComparison,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, type RequestOptions, segmentOf } from '../http/client.ts';
+import { type Call, call, send, sendTo } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 import { queryText } from '../http/query.ts';
 
 /** Runs a draft on what past runs got. Nothing is written or sent. */
-export const replayRuns = (
-  client: Client,
-  body: ReplayBody,
-  options?: RequestOptions,
-): Promise<ApiResult<Replayed>> =>
-  client.request('POST', '/api/v1/replays', { ...options, schema: replayed, body });
+export const replayRuns: Call<[body: ReplayBody], Replayed> = call(replayRunsRoute);
 
 export const compareInvocations = (
   client: Client,
@@ -26,10 +22,7 @@ export const compareInvocations = (
   b: string,
   options?: RequestOptions,
 ): Promise<ApiResult<RunComparison>> =>
-  client.request('GET', `/api/v1/invocations/${segmentOf(a)}/comparison${queryText({ with: b })}`, {
-    ...options,
-    schema: runComparison,
-  });
+  send(client, compareInvocationsRoute, [a], options, { with: b });
 
 /** Finds what a version of a key may have influenced, or where it came from. */
 export function getReach(
@@ -38,8 +31,5 @@ export function getReach(
   options?: RequestOptions,
 ): Promise<ApiResult<Reach>> {
   const skips = skip.map((name) => `&skip=${encodeURIComponent(name)}`).join('');
-  return client.request('GET', `/api/v1/reach${queryText(query)}${skips}`, {
-    ...options,
-    schema: reach,
-  });
+  return sendTo(client, getReachRoute, getReachRoute.path + queryText(query) + skips, options);
 }

@@ -2,43 +2,21 @@
 import {
   type ApiKeyBody,
   type ApiKeyCreated,
-  apiKeyCreated,
   type ApiKeyDetail,
-  apiKeyList,
+  createApiKeyRoute,
+  deleteApiKeyRoute,
+  listApiKeysRoute,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
-import { mapResult } from '../http/results.ts';
+import { type Call, call, callForField } from '../http/calls.ts';
 
 /** No later answer has the secret. */
-export const createApiKey = (
-  client: Client,
-  body: ApiKeyBody,
-  options?: RequestOptions,
-): Promise<ApiResult<ApiKeyCreated>> =>
-  client.request('POST', '/api/v1/api-keys', { ...options, schema: apiKeyCreated, body });
+export const createApiKey: Call<[body: ApiKeyBody], ApiKeyCreated> = call(createApiKeyRoute);
 
 /** Oldest first. */
-export const listApiKeys = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly ApiKeyDetail[]>> =>
-  client
-    .request('GET', '/api/v1/api-keys', { ...options, schema: apiKeyList })
-    .then((result) => mapResult(result, (list) => list.apiKeys));
+export const listApiKeys: Call<[], readonly ApiKeyDetail[]> = callForField(
+  listApiKeysRoute,
+  'apiKeys',
+);
 
 /** When this resolves, no machine accepts the API key any more. */
-export const deleteApiKey = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', `/api/v1/api-keys/${segmentOf(id)}`, {
-    ...options,
-    schema: ignoredBody,
-  });
+export const deleteApiKey: Call<[id: string], undefined> = call(deleteApiKeyRoute);

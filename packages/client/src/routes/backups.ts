@@ -1,4 +1,6 @@
 /** `/api/v1/backups`: a backup of the running server. */
+import { takeBackupRoute } from '@stormglass/contract';
+import { send } from '../http/calls.ts';
 import { type ApiResult, byteStream, type Client, type RequestOptions } from '../http/client.ts';
 
 /**
@@ -9,4 +11,4 @@ export const takeBackup = (
   client: Client,
   options?: RequestOptions,
 ): Promise<ApiResult<ReadableStream<Uint8Array>>> =>
-  client.request('POST', '/api/v1/backups', { ...options, schema: byteStream, isStreamed: true });
+  send(client, { ...takeBackupRoute, answer: byteStream }, [], { ...options, isStreamed: true });

@@ -1,11 +1,14 @@
 /** Bundles: a DAG or a whole space as one JSON document, and bringing one in. */
 import {
-  bundle,
   type Bundle,
   type BundleBody,
-  bundleImported,
   type BundleImported,
+  getBundleRoute,
+  getDagBundleRoute,
+  importBundleRoute,
+  rollBackRoute,
 } from '@stormglass/contract';
+import { type Call, call, send, sendTo } from '../http/calls.ts';
 import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
 /** All functions, DAGs and triggers of the space, and the names of its secrets. With `data`, its keys too. */
@@ -14,41 +17,18 @@ export const getBundle = (
   { data = false }: { readonly data?: boolean } = {},
   options?: RequestOptions,
 ): Promise<ApiResult<Bundle>> =>
-  client.request('GET', `/api/v1/bundle${data ? '?data=true' : ''}`, {
-    ...options,
-    schema: bundle,
-  });
+  send(client, getBundleRoute, [], options, { data: data || undefined });
 
 /** One DAG with its functions, and the arguments of its newest run. */
-export const getDagBundle = (
-  client: Client,
-  name: string,
-  options?: RequestOptions,
-): Promise<ApiResult<Bundle>> =>
-  client.request('GET', `/api/v1/dags/${encodeURIComponent(name)}/bundle`, {
-    ...options,
-    schema: bundle,
-  });
+export const getDagBundle: Call<[name: string], Bundle> = call(getDagBundleRoute);
 
 /** Brings in a bundle, all or nothing. */
-export const importBundle = (
-  client: Client,
-  body: BundleBody,
-  options?: RequestOptions,
-): Promise<ApiResult<BundleImported>> =>
-  client.request('POST', '/api/v1/bundles', { ...options, schema: bundleImported, body });
+export const importBundle: Call<[body: BundleBody], BundleImported> = call(importBundleRoute);
 
 /** The answer that {@link importBundle} would give. Changes nothing. */
-export const previewBundle = (
-  client: Client,
-  body: BundleBody,
-  options?: RequestOptions,
-): Promise<ApiResult<BundleImported>> =>
-  client.request('POST', '/api/v1/bundles?dryRun=true', {
-    ...options,
-    schema: bundleImported,
-    body,
-  });
+export const previewBundle: Call<[body: BundleBody], BundleImported> = call(importBundleRoute, {
+  dryRun: true,
+});
 
 /** Rolls back the last deploy of the space, or of `project`, all or nothing. */
 export function rollBack(
@@ -56,6 +36,5 @@ export function rollBack(
   { project, ...options }: RequestOptions & { readonly project?: string } = {},
 ): Promise<ApiResult<BundleImported>> {
   const query = project === undefined ? '' : `?project=${encodeURIComponent(project)}`;
-  const path = `/api/v1/bundles/rollback${query}`;
-  return client.request('POST', path, { ...options, schema: bundleImported });
+  return sendTo(client, rollBackRoute, rollBackRoute.path + query, options);
 }

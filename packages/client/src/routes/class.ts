@@ -1,57 +1,34 @@
 /** `/api/v1/class` and `/api/v1/lead`. */
 import {
   type ClassDetail,
-  classDetail,
   type ClassExport,
-  classExport,
   type ClassPoll,
-  classPoll,
   type ClassPollBody,
+  closeClassRoute,
+  endLeadRoute,
+  exportClassRoute,
+  getClassRoute,
+  getLeadRoute,
   type LeadPlace,
   type LeadState,
-  leadState,
+  pollClassRoute,
+  putLeadRoute,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+import { type Call, call } from '../http/calls.ts';
 
-export const getClass = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<ClassDetail>> =>
-  client.request('GET', '/api/v1/class', { ...options, schema: classDetail });
+export const getClass: Call<[], ClassDetail> = call(getClassRoute);
 
 /** Follows the class without a WebSocket. With `after`, the answer waits up to five seconds for a change. */
-export const pollClass = (
-  client: Client,
-  body: ClassPollBody = {},
-  options?: RequestOptions,
-): Promise<ApiResult<ClassPoll>> =>
-  client.request('POST', '/api/v1/class/poll', { ...options, schema: classPoll, body });
+export const pollClass: Call<[body?: ClassPollBody], ClassPoll> = call(pollClassRoute);
 
-export const exportClass = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<ClassExport>> =>
-  client.request('GET', '/api/v1/class/export', { ...options, schema: classExport });
+export const exportClass: Call<[], ClassExport> = call(exportClassRoute);
 
 /** Deletes people, answers, solutions and every space but `main`. */
-export const closeClass = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', '/api/v1/class', { ...options, schema: ignoredBody });
+export const closeClass: Call<[], undefined> = call(closeClassRoute);
 
-export const getLead = (client: Client, options?: RequestOptions): Promise<ApiResult<LeadState>> =>
-  client.request('GET', '/api/v1/lead', { ...options, schema: leadState });
+export const getLead: Call<[], LeadState> = call(getLeadRoute);
 
-const leadNumber = leadState.pick({ number: true });
-
-export const putLead = (
-  client: Client,
-  at: LeadPlace,
-  options?: RequestOptions,
-): Promise<ApiResult<Pick<LeadState, 'number'>>> =>
-  client.request('PUT', '/api/v1/lead', { ...options, schema: leadNumber, body: at });
+export const putLead: Call<[at: LeadPlace], Pick<LeadState, 'number'>> = call(putLeadRoute);
 
 /** Tells the followers that the class is over, and deletes nothing. */
-export const endLead = (client: Client, options?: RequestOptions): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', '/api/v1/lead', { ...options, schema: ignoredBody });
+export const endLead: Call<[], undefined> = call(endLeadRoute);

@@ -1,65 +1,42 @@
 /** `/api/v1/cluster`: the state of the cluster, its machines and its workers. */
 import {
-  cachedKeyList,
+  addWorkerRoute,
   type CachedKeyPage,
   type ClusterHistory,
-  clusterHistory,
   type ClusterStatus,
-  clusterStatus,
+  compactClusterRoute,
   type Compaction,
-  compaction,
+  drainWorkerRoute,
+  dropDamagedRecordsRoute,
   type DroppedRecords,
-  droppedRecords,
+  getClusterHistoryRoute,
+  getClusterRoute,
+  killWorkerRoute,
+  listCachedKeysRoute,
   type MachineChanged,
-  machineChanged,
+  stopMachineRoute,
   type WorkerChanged,
-  workerChanged,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
-import { type PageQuery, queryText } from '../http/query.ts';
+import { type Call, call, callWithQuery, send } from '../http/calls.ts';
+import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+import type { PageQuery } from '../http/query.ts';
 
-const path = (worker: string) => `/api/v1/cluster/workers/${segmentOf(worker)}`;
-
-export const getCluster = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<ClusterStatus>> =>
-  client.request('GET', '/api/v1/cluster', { ...options, schema: clusterStatus });
+export const getCluster: Call<[], ClusterStatus> = call(getClusterRoute);
 
 /** The machines that came and went, and what each outage has cost the callers. */
-export const getClusterHistory = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<ClusterHistory>> =>
-  client.request('GET', '/api/v1/cluster/history', { ...options, schema: clusterHistory });
+export const getClusterHistory: Call<[], ClusterHistory> = call(getClusterHistoryRoute);
 
 /** One page of the keys that a worker's cache holds now, in the order of their names. */
-export const listCachedKeys = (
-  client: Client,
-  worker: string,
-  query: PageQuery & { readonly contains?: string | undefined } = {},
-  options?: RequestOptions,
-): Promise<ApiResult<CachedKeyPage>> =>
-  client.request('GET', `${path(worker)}/cache${queryText(query)}`, {
-    ...options,
-    schema: cachedKeyList,
-  });
+export const listCachedKeys: Call<
+  [worker: string, query?: PageQuery & { readonly contains?: string | undefined }],
+  CachedKeyPage
+> = callWithQuery(listCachedKeysRoute);
 
 /** Resolves while the new worker is still starting. By default it goes to the machine with the fewest. */
 export const addWorker = (
   client: Client,
   { machine, ...options }: RequestOptions & { readonly machine?: string | undefined } = {},
-): Promise<ApiResult<WorkerChanged>> =>
-  client.request('POST', `/api/v1/cluster/workers${queryText({ machine })}`, {
-    ...options,
-    schema: workerChanged,
-  });
+): Promise<ApiResult<WorkerChanged>> => send(client, addWorkerRoute, [], options, { machine });
 
 /** The worker takes no new work, and stops when its calls have ended. */
 export const drainWorker = (
@@ -67,7 +44,7 @@ export const drainWorker = (
   worker: string,
   options?: RequestOptions,
 ): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', path(worker), { ...options, schema: ignoredBody });
+  send(client, { ...drainWorkerRoute, answer: ignoredBody }, [worker], options);
 
 /** Sends SIGKILL to the worker's process. */
 export const killWorker = (
@@ -75,42 +52,18 @@ export const killWorker = (
   worker: string,
   options?: RequestOptions,
 ): Promise<ApiResult<undefined>> =>
-  client.request('POST', `${path(worker)}/kill`, { ...options, schema: ignoredBody });
-
-const machinePath = (machine: string) => `/api/v1/cluster/machines/${segmentOf(machine)}`;
+  send(client, { ...killWorkerRoute, answer: ignoredBody }, [worker], options);
 
 /** The machine hands over its storage nodes, finishes its runs and exits, as on SIGTERM. */
-export const stopMachine = (
-  client: Client,
-  machine: string,
-  options?: RequestOptions,
-): Promise<ApiResult<MachineChanged>> =>
-  client.request('DELETE', machinePath(machine), { ...options, schema: machineChanged });
+export const stopMachine: Call<[machine: string], MachineChanged> = call(stopMachineRoute);
 
 /** The machine's process ends immediately. The others take over when its lease has run out. */
-export const killMachine = (
-  client: Client,
-  machine: string,
-  options?: RequestOptions,
-): Promise<ApiResult<MachineChanged>> =>
-  client.request('DELETE', `${machinePath(machine)}?signal=kill`, {
-    ...options,
-    schema: machineChanged,
-  });
+export const killMachine: Call<[machine: string], MachineChanged> = call(stopMachineRoute, {
+  signal: 'kill',
+});
 
 /** Removes tombstones and old entries of clocks. Runs and writes of keys wait meanwhile. */
-export const compactCluster = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<Compaction>> =>
-  client.request('POST', '/api/v1/cluster/compactions', { ...options, schema: compaction });
+export const compactCluster: Call<[], Compaction> = call(compactClusterRoute);
 
 /** Deletes the records that storage cannot read. Their contents are lost. */
-export const dropDamagedRecords = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<DroppedRecords>> =>
-  client.request('DELETE', '/api/v1/cluster/damaged-records', {
-    ...options,
-    schema: droppedRecords,
-  });
+export const dropDamagedRecords: Call<[], DroppedRecords> = call(dropDamagedRecordsRoute);

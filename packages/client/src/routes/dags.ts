@@ -1,85 +1,68 @@
 /** `/api/v1/dags`: DAGs and their versions. */
 import {
   type BundleImported,
-  bundleImported,
   type DagBody,
   type DagDetail,
-  dagDetail,
-  dagList,
   type DagTraffic,
+  deleteDagRoute,
+  getDagRoute,
+  getDagTrafficRoute,
+  getDagVersionRoute,
+  getPublishRoute,
+  listDagsRoute,
+  listDagVersionsRoute,
+  listPublishesRoute,
   type PublishDetail,
-  publishDetail,
   type PublishList,
-  publishList,
+  putDagRoute,
+  renameDagRoute,
+  restorePublishRoute,
   type SavedDag,
-  savedDag,
   type TrafficSelection,
-  dagTraffic,
+  type VersionList,
 } from '@stormglass/contract';
-import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
-import { type PageQuery, queryText } from '../http/query.ts';
+import { type Call, call, callForField, callWithQuery, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions, WriteOptions } from '../http/client.ts';
+import type { PageQuery } from '../http/query.ts';
 import type { OfDeleted } from './deleted.ts';
-import {
-  deleteRoute,
-  type GetRoute,
-  getRoute,
-  type ListRoute,
-  listRoute,
-  pathOf,
-  type PutRoute,
-  putRoute,
-  type RenameRoute,
-  renameRoute,
-  type VersionRoute,
-  versionRoute,
-  type VersionsRoute,
-  versionsRoute,
-} from './definition-routes.ts';
 
-export const listDags: ListRoute<DagDetail> = /* @__PURE__ */ listRoute('dags', dagList);
+export const listDags: Call<[], readonly DagDetail[]> = callForField(listDagsRoute, 'dags');
 
-export const getDag: GetRoute<DagDetail> = /* @__PURE__ */ getRoute('dags', dagDetail);
+export const getDag: Call<[name: string], DagDetail> = call(getDagRoute);
 
 /** Creates or replaces a DAG. Its functions must exist. */
-export const putDag: PutRoute<DagBody, SavedDag> = /* @__PURE__ */ putRoute('dags', savedDag);
+export const putDag: Call<[name: string, body: DagBody], SavedDag, WriteOptions> =
+  call(putDagRoute);
 
-export const deleteDag = /* @__PURE__ */ deleteRoute('dags');
+export const deleteDag: Call<[name: string], undefined, WriteOptions> = call(deleteDagRoute);
 
 /** Versions and past invocations move to the new name. Fails with `name-taken`. */
-export const renameDag: RenameRoute<DagDetail> = /* @__PURE__ */ renameRoute('dags', dagDetail);
+export const renameDag = (
+  client: Client,
+  name: string,
+  newName: string,
+  options?: WriteOptions,
+): Promise<ApiResult<DagDetail>> =>
+  send(client, renameDagRoute, [name], { ...options, body: { name: newName } });
 
 /** One page, newest first. */
-export const listDagVersions: VersionsRoute = /* @__PURE__ */ versionsRoute('dags');
+export const listDagVersions: Call<[name: string, page?: PageQuery & OfDeleted], VersionList> =
+  callWithQuery(listDagVersionsRoute);
 
-export const getDagVersion: VersionRoute<DagDetail> = /* @__PURE__ */ versionRoute(
-  'dags',
-  dagDetail,
-);
+export const getDagVersion = (
+  client: Client,
+  name: string,
+  version: number,
+  { deleted, ...options }: RequestOptions & OfDeleted = {},
+): Promise<ApiResult<DagDetail>> =>
+  send(client, getDagVersionRoute, [name, version], options, { deleted });
 
 /** The changes of a DAG, of its functions and of its triggers. One page, newest first. */
-export const listPublishes = (
-  client: Client,
-  name: string,
-  query: PageQuery & OfDeleted = {},
-  options?: RequestOptions,
-): Promise<ApiResult<PublishList>> =>
-  client.request('GET', `${pathOf('dags', name)}/publishes${queryText({ ...query })}`, {
-    ...options,
-    schema: publishList,
-  });
+export const listPublishes: Call<[name: string, query?: PageQuery & OfDeleted], PublishList> =
+  callWithQuery(listPublishesRoute);
 
-export const getPublish = (
-  client: Client,
-  name: string,
-  id: string,
-  query: OfDeleted = {},
-  options?: RequestOptions,
-): Promise<ApiResult<PublishDetail>> =>
-  client.request(
-    'GET',
-    `${pathOf('dags', name)}/publishes/${encodeURIComponent(id)}${queryText({ ...query })}`,
-    { ...options, schema: publishDetail },
-  );
+export const getPublish: Call<[name: string, id: string, query?: OfDeleted], PublishDetail> =
+  callWithQuery(getPublishRoute);
 
 /**
  * Brings back the DAG, its functions and its triggers as that publish has left them, all or nothing.
@@ -92,20 +75,16 @@ export const restorePublish = (
   { dryRun, ...body }: { readonly newest?: string; readonly dryRun?: boolean } = {},
   options?: RequestOptions,
 ): Promise<ApiResult<BundleImported>> =>
-  client.request(
-    'POST',
-    `${pathOf('dags', name)}/publishes/${encodeURIComponent(id)}/restore${dryRun === true ? '?dryRun=true' : ''}`,
-    { ...options, schema: bundleImported, body },
+  send(
+    client,
+    restorePublishRoute,
+    [name, id],
+    { ...options, body },
+    { dryRun: dryRun === true || undefined },
   );
 
 /** The figures of the DAG's runs in the last `seconds`, by default 60. */
-export const getDagTraffic = (
-  client: Client,
-  name: string,
-  query: TrafficSelection & { readonly seconds?: number } = {},
-  options?: RequestOptions,
-): Promise<ApiResult<DagTraffic>> =>
-  client.request('GET', `${pathOf('dags', name)}/traffic${queryText(query)}`, {
-    ...options,
-    schema: dagTraffic,
-  });
+export const getDagTraffic: Call<
+  [name: string, query?: TrafficSelection & { readonly seconds?: number }],
+  DagTraffic
+> = callWithQuery(getDagTrafficRoute);

@@ -2,29 +2,18 @@
 import {
   type Example,
   type ExampleInstalled,
-  exampleInstalled,
-  exampleList,
+  installExampleRoute,
+  listExamplesRoute,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, type RequestOptions, segmentOf } from '../http/client.ts';
-import { mapResult } from '../http/results.ts';
+import { type Call, call, callForField } from '../http/calls.ts';
 
-export const listExamples = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly Example[]>> =>
-  client
-    .request('GET', '/api/v1/examples', { ...options, schema: exampleList })
-    .then((result) => mapResult(result, (list) => list.examples));
+export const listExamples: Call<[], readonly Example[]> = callForField(
+  listExamplesRoute,
+  'examples',
+);
 
 /** Registers the example's functions, DAG and data. `restoreKeys` also overwrites changed keys. */
-export const installExample = (
-  client: Client,
-  id: string,
-  body: { readonly restoreKeys?: boolean } = {},
-  options?: RequestOptions,
-): Promise<ApiResult<ExampleInstalled>> =>
-  client.request('POST', `/api/v1/examples/${segmentOf(id)}/install`, {
-    ...options,
-    schema: exampleInstalled,
-    body,
-  });
+export const installExample: Call<
+  [id: string, body?: { readonly restoreKeys?: boolean }],
+  ExampleInstalled
+> = call(installExampleRoute);

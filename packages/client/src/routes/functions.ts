@@ -1,67 +1,60 @@
 /** `/api/v1/functions`: functions and their versions. */
 import {
+  deleteFunctionRoute,
   type FunctionArtifact,
-  functionArtifact,
   type FunctionBody,
   type FunctionDetail,
-  functionDetail,
-  functionList,
   type FunctionSaved,
-  functionSaved,
   type FunctionSummary,
+  getFunctionArtifactRoute,
+  getFunctionRoute,
+  getFunctionVersionRoute,
+  listFunctionsRoute,
+  listFunctionVersionsRoute,
+  putFunctionRoute,
+  renameFunctionRoute,
+  type VersionList,
 } from '@stormglass/contract';
-import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
-import { queryText } from '../http/query.ts';
-import {
-  deleteRoute,
-  type GetRoute,
-  getRoute,
-  type ListRoute,
-  listRoute,
-  pathOf,
-  type PutRoute,
-  putRoute,
-  type RenameRoute,
-  renameRoute,
-  type VersionRoute,
-  versionRoute,
-  type VersionsRoute,
-  versionsRoute,
-} from './definition-routes.ts';
+import { type Call, call, callForField, callWithQuery, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions, WriteOptions } from '../http/client.ts';
+import type { PageQuery } from '../http/query.ts';
 import type { OfDeleted } from './deleted.ts';
 
-export const listFunctions: ListRoute<FunctionSummary> = /* @__PURE__ */ listRoute(
+export const listFunctions: Call<[], readonly FunctionSummary[]> = callForField(
+  listFunctionsRoute,
   'functions',
-  functionList,
 );
 
-export const getFunction: GetRoute<FunctionDetail> = /* @__PURE__ */ getRoute(
-  'functions',
-  functionDetail,
-);
+export const getFunction: Call<[name: string], FunctionDetail> = call(getFunctionRoute);
 
 /** Creates or replaces a function. `syntax-error` and `unsupported-signature` have `line` and `column`. */
-export const putFunction: PutRoute<FunctionBody, FunctionSaved> = /* @__PURE__ */ putRoute(
-  'functions',
-  functionSaved,
-);
+export const putFunction: Call<[name: string, body: FunctionBody], FunctionSaved, WriteOptions> =
+  call(putFunctionRoute);
 
 /** Fails with `function-in-use` while a DAG uses the function. */
-export const deleteFunction = /* @__PURE__ */ deleteRoute('functions');
+export const deleteFunction: Call<[name: string], undefined, WriteOptions> =
+  call(deleteFunctionRoute);
 
 /** Versions and past invocations move to the new name. Fails with `name-taken`. */
-export const renameFunction: RenameRoute<FunctionDetail> = /* @__PURE__ */ renameRoute(
-  'functions',
-  functionDetail,
-);
+export const renameFunction = (
+  client: Client,
+  name: string,
+  newName: string,
+  options?: WriteOptions,
+): Promise<ApiResult<FunctionDetail>> =>
+  send(client, renameFunctionRoute, [name], { ...options, body: { name: newName } });
 
 /** One page, newest first. */
-export const listFunctionVersions: VersionsRoute = /* @__PURE__ */ versionsRoute('functions');
+export const listFunctionVersions: Call<[name: string, page?: PageQuery & OfDeleted], VersionList> =
+  callWithQuery(listFunctionVersionsRoute);
 
-export const getFunctionVersion: VersionRoute<FunctionDetail> = /* @__PURE__ */ versionRoute(
-  'functions',
-  functionDetail,
-);
+export const getFunctionVersion = (
+  client: Client,
+  name: string,
+  version: number,
+  { deleted, ...options }: RequestOptions & OfDeleted = {},
+): Promise<ApiResult<FunctionDetail>> =>
+  send(client, getFunctionVersionRoute, [name, version], options, { deleted });
 
 /** The artifact of the newest version by default. Fails with `not-found` if the function imports nothing. */
 export const getFunctionArtifact = (
@@ -73,20 +66,10 @@ export const getFunctionArtifact = (
     ...options
   }: RequestOptions & OfDeleted & { readonly version?: number | undefined } = {},
 ): Promise<ApiResult<FunctionArtifact>> =>
-  client.request('GET', `${pathOf('functions', name)}/artifact${queryText({ version, deleted })}`, {
-    ...options,
-    schema: functionArtifact,
-  });
+  send(client, getFunctionArtifactRoute, [name], options, { version, deleted });
 
 /** A dry run of {@link putFunction}: reports the DAGs that would break, and saves nothing. */
-export const previewFunction = (
-  client: Client,
-  name: string,
-  body: FunctionBody,
-  options?: RequestOptions,
-): Promise<ApiResult<FunctionSaved>> =>
-  client.request('PUT', `${pathOf('functions', name)}?dryRun=true`, {
-    ...options,
-    schema: functionSaved,
-    body,
-  });
+export const previewFunction: Call<[name: string, body: FunctionBody], FunctionSaved> = call(
+  putFunctionRoute,
+  { dryRun: true },
+);

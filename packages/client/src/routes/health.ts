@@ -1,5 +1,11 @@
 /** Health checks and metrics. */
-import { type Readiness, readiness } from '@stormglass/contract';
+import {
+  getHealthRoute,
+  getMetricsRoute,
+  getReadinessRoute,
+  type Readiness,
+} from '@stormglass/contract';
+import { type Call, call, send } from '../http/calls.ts';
 import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
 
 const text = { safeParse: (body: unknown) => ({ success: true as const, data: String(body) }) };
@@ -9,15 +15,11 @@ export const getHealth = (
   client: Client,
   options?: RequestOptions,
 ): Promise<ApiResult<undefined>> =>
-  client.request('GET', '/healthz', { ...options, schema: ignoredBody });
+  send(client, { ...getHealthRoute, answer: ignoredBody }, [], options);
 
 /** Fails with `unavailable` while the server cannot run functions. */
-export const getReadiness = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<Readiness>> =>
-  client.request('GET', '/readyz', { ...options, schema: readiness });
+export const getReadiness: Call<[], Readiness> = call(getReadinessRoute);
 
 /** Metrics in Prometheus' text format. */
 export const getMetrics = (client: Client, options?: RequestOptions): Promise<ApiResult<string>> =>
-  client.request('GET', '/metrics', { ...options, schema: text });
+  send(client, { ...getMetricsRoute, answer: text }, [], options);

@@ -1,26 +1,36 @@
 /** `/api/v1/holds`. */
-import { type HoldDetail, holdDetail, holdList } from '@stormglass/contract';
 import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
+  holdAllRoute,
+  holdDagRoute,
+  type HoldDetail,
+  holdFunctionRoute,
+  listHoldsRoute,
+  type Route,
+  unholdAllRoute,
+  unholdDagRoute,
+  unholdFunctionRoute,
+} from '@stormglass/contract';
+import { type Call, call, pathOf, sendTo } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
 /** A DAG, a function, or the whole space. A hold from a list names its own. */
 export type HoldTarget = Pick<HoldDetail, 'all' | 'dag' | 'function'>;
 
-function pathOf({ all, dag, function: name = '' }: HoldTarget): string {
-  if (all === true) return '/api/v1/holds/all';
-  return `/api/v1/holds/${dag === undefined ? 'functions' : 'dags'}/${segmentOf(dag ?? name)}`;
+function sendForHold<Answer>(
+  client: Client,
+  [ofAll, ofDag, ofFunction]: readonly [
+    Route<string, Answer>,
+    Route<string, Answer>,
+    Route<string, Answer>,
+  ],
+  { all, dag, function: name = '' }: HoldTarget,
+  options?: RequestOptions,
+): Promise<ApiResult<Answer>> {
+  const route = all === true ? ofAll : dag === undefined ? ofFunction : ofDag;
+  return sendTo(client, route, pathOf(route, [dag ?? name]), options);
 }
 
-export const listHolds = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<{ readonly holds: readonly HoldDetail[] }>> =>
-  client.request('GET', '/api/v1/holds', { ...options, schema: holdList });
+export const listHolds: Call<[], { readonly holds: readonly HoldDetail[] }> = call(listHoldsRoute);
 
 /** No run of the target begins until {@link deleteHold}. Accepted runs and resumes are kept. */
 export const putHold = (
@@ -28,11 +38,11 @@ export const putHold = (
   target: HoldTarget,
   options?: RequestOptions,
 ): Promise<ApiResult<HoldDetail>> =>
-  client.request('PUT', pathOf(target), { ...options, schema: holdDetail });
+  sendForHold(client, [holdAllRoute, holdDagRoute, holdFunctionRoute], target, options);
 
 export const deleteHold = (
   client: Client,
   target: HoldTarget,
   options?: RequestOptions,
 ): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', pathOf(target), { ...options, schema: ignoredBody });
+  sendForHold(client, [unholdAllRoute, unholdDagRoute, unholdFunctionRoute], target, options);

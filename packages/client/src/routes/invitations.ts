@@ -1,45 +1,27 @@
 /** `/api/v1/invitations`, and what a page may know before it signs in. */
 import {
+  changeInvitationRoute,
+  createInvitationRoute,
+  endInvitationRoute,
+  getSignInOptionsRoute,
   type InvitationBody,
   type InvitationDetail,
-  invitationDetail,
-  invitationList,
   type InvitationPatch,
+  listInvitationsRoute,
+  previewSignInRoute,
   type SignInOptions,
-  signInOptions,
   type SignInPreview,
-  signInPreview,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
+import { type Call, call, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
-const path = (id: string) => `/api/v1/invitations/${segmentOf(id)}`;
+export const createInvitation: Call<[body: InvitationBody], InvitationDetail> =
+  call(createInvitationRoute);
 
-export const createInvitation = (
-  client: Client,
-  body: InvitationBody,
-  options?: RequestOptions,
-): Promise<ApiResult<InvitationDetail>> =>
-  client.request('POST', '/api/v1/invitations', { ...options, schema: invitationDetail, body });
+export const listInvitations: Call<[], readonly InvitationDetail[]> = call(listInvitationsRoute);
 
-export const listInvitations = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly InvitationDetail[]>> =>
-  client.request('GET', '/api/v1/invitations', { ...options, schema: invitationList });
-
-export const changeInvitation = (
-  client: Client,
-  id: string,
-  body: InvitationPatch,
-  options?: RequestOptions,
-): Promise<ApiResult<InvitationDetail>> =>
-  client.request('PATCH', path(id), { ...options, schema: invitationDetail, body });
+export const changeInvitation: Call<[id: string, body: InvitationPatch], InvitationDetail> =
+  call(changeInvitationRoute);
 
 /** With `people`, also signs out everybody who came with the invitation. */
 export const endInvitation = (
@@ -47,14 +29,9 @@ export const endInvitation = (
   id: string,
   { people = false }: { readonly people?: boolean } = {},
   options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', `${path(id)}?people=${people}`, { ...options, schema: ignoredBody });
+): Promise<ApiResult<undefined>> => send(client, endInvitationRoute, [id], options, { people });
 
-export const getSignInOptions = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<SignInOptions>> =>
-  client.request('GET', '/api/v1/sign-in', { ...options, schema: signInOptions });
+export const getSignInOptions: Call<[], SignInOptions> = call(getSignInOptionsRoute);
 
 /** Fails as signing in would, but takes no place. */
 export const previewSignIn = (
@@ -62,8 +39,4 @@ export const previewSignIn = (
   secret: string,
   options?: RequestOptions,
 ): Promise<ApiResult<SignInPreview>> =>
-  client.request('POST', '/api/v1/sign-in/preview', {
-    ...options,
-    schema: signInPreview,
-    body: { secret },
-  });
+  send(client, previewSignInRoute, [], { ...options, body: { secret } });

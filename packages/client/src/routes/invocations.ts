@@ -1,59 +1,59 @@
 /** Running DAGs and functions, and looking up invocations. */
 import {
+  cancelInvocationRoute,
+  cancelInvocationsRoute,
   type CancellationBody,
-  cancelledInvocations,
-  type MoveBody,
-  type MovedInvocations,
-  movedInvocations,
-  concurrentInvocations,
+  changeInvocationRoute,
   type ConcurrentInvocationsBody,
   type DagInvocationBody,
   type FunctionInvocationBody,
+  getEffectsRoute,
+  getInvocationRoute,
+  getProgramRoute,
+  getRecordedRequestRoute,
+  getRecordedResponseRoute,
+  getTraceRoute,
+  getWaitsRoute,
   type HistoryStatus,
   invocationAccepted,
-  invocationEffects,
   type InvocationEffects,
-  invocationList,
   type InvocationPage,
   type InvocationProgram,
-  invocationProgram,
   type InvocationResult,
   invocationResult,
   type InvocationStatus,
-  invocationStatus,
   type InvocationTrace,
   invocationTrace,
-  invocationWaits,
   type InvocationWaits,
+  invokeConcurrentlyRoute,
+  invokeDagRoute,
+  invokeFunctionRoute,
   type LatestInvocation,
-  latestInvocations,
+  listInvocationsRoute,
+  listLatestInvocationsRoute,
+  listRunGroupsRoute,
+  listRunsOfGroupRoute,
+  type MoveBody,
+  type MovedInvocations,
+  moveInvocationsRoute,
   type Problem,
   type RecordedRequest,
-  recordedRequest,
   type RecordedResponse,
-  recordedResponse,
+  resumeInvocationRoute,
+  resumeNamedRoute,
   type RunGroupList,
-  runGroupList,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  type IdempotentOptions,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
+import { type Call, call, callWithQuery, pathOf, send, sendTo } from '../http/calls.ts';
+import type { ApiResult, Client, IdempotentOptions, RequestOptions } from '../http/client.ts';
 import { type PageQuery, queryText } from '../http/query.ts';
 import { skippingUnknownEvents } from '../unknown-values.ts';
-
-const path = (id: string) => `/api/v1/invocations/${segmentOf(id)}`;
 
 export interface InvokeOptions extends IdempotentOptions {
   /** The run commits and flushes nothing, and sends only safe requests. `hold` means `true`. */
   readonly dryRun?: boolean | 'hold' | undefined;
 }
 
-const invokePath = (collection: 'dags' | 'functions', name: string, options?: InvokeOptions) =>
-  `/api/v1/${collection}/${segmentOf(name)}/invocations${options?.dryRun ? `?dryRun=${options.dryRun}` : ''}`;
+const dryRunQuery = ({ dryRun }: InvokeOptions = {}) => (dryRun ? { dryRun } : {});
 
 /** Runs a DAG, and resolves at its end, even if it is suspended on the way. */
 export async function invokeDag(
@@ -92,13 +92,13 @@ export const invokeDagUntilWait = (
   body: DagInvocationBody = {},
   options?: InvokeOptions,
 ): Promise<ApiResult<InvocationResult | { readonly invocation: string }>> =>
-  client.request('POST', invokePath('dags', name, options), {
-    ...options,
-    schema: invocationResult.or(invocationAccepted.strict()),
-    body,
-    isLong: true,
-    deduplicated: true,
-  });
+  send(
+    client,
+    { ...invokeDagRoute, answer: invocationResult.or(invocationAccepted.strict()) },
+    [name],
+    { ...options, body, isLong: true, deduplicated: true },
+    dryRunQuery(options),
+  );
 
 /** Starts a DAG, and resolves as soon as the server has accepted the invocation. */
 export const startDag = (
@@ -107,13 +107,18 @@ export const startDag = (
   body: DagInvocationBody = {},
   options?: InvokeOptions,
 ): Promise<ApiResult<{ readonly invocation: string }>> =>
-  client.request('POST', invokePath('dags', name, options), {
-    ...options,
-    schema: invocationAccepted,
-    body,
-    deduplicated: true,
-    headers: { ...options?.headers, prefer: 'respond-async' },
-  });
+  send(
+    client,
+    { ...invokeDagRoute, answer: invocationAccepted },
+    [name],
+    {
+      ...options,
+      body,
+      deduplicated: true,
+      headers: { ...options?.headers, prefer: 'respond-async' },
+    },
+    dryRunQuery(options),
+  );
 
 /** Starts several runs of a DAG at the same moment, and resolves when each has ended or waits. */
 export const invokeDagConcurrently = (
@@ -123,13 +128,7 @@ export const invokeDagConcurrently = (
   options?: RequestOptions,
 ): Promise<
   ApiResult<{ readonly invocations: readonly string[]; readonly refused?: Problem | undefined }>
-> =>
-  client.request('POST', `/api/v1/dags/${segmentOf(name)}/concurrent-invocations`, {
-    ...options,
-    schema: concurrentInvocations,
-    body,
-    isLong: true,
-  });
+> => send(client, invokeConcurrentlyRoute, [name], { ...options, body, isLong: true });
 
 /** Runs a function, and resolves when its writes are committed. */
 export const invokeFunction = (
@@ -138,13 +137,13 @@ export const invokeFunction = (
   body: FunctionInvocationBody = {},
   options?: InvokeOptions,
 ): Promise<ApiResult<InvocationResult>> =>
-  client.request('POST', invokePath('functions', name, options), {
-    ...options,
-    schema: invocationResult,
-    body,
-    isLong: true,
-    deduplicated: true,
-  });
+  send(
+    client,
+    invokeFunctionRoute,
+    [name],
+    { ...options, body, isLong: true, deduplicated: true },
+    dryRunQuery(options),
+  );
 
 /** Starts a function, and resolves as soon as the server has accepted the invocation. */
 export const startFunction = (
@@ -153,22 +152,24 @@ export const startFunction = (
   body: FunctionInvocationBody = {},
   options?: InvokeOptions,
 ): Promise<ApiResult<{ readonly invocation: string }>> =>
-  client.request('POST', invokePath('functions', name, options), {
-    ...options,
-    schema: invocationAccepted,
-    body,
-    deduplicated: true,
-    headers: { ...options?.headers, prefer: 'respond-async' },
-  });
+  send(
+    client,
+    { ...invokeFunctionRoute, answer: invocationAccepted },
+    [name],
+    {
+      ...options,
+      body,
+      deduplicated: true,
+      headers: { ...options?.headers, prefer: 'respond-async' },
+    },
+    dryRunQuery(options),
+  );
 
 /** With `wait` the server waits up to that many milliseconds for the invocation to end. */
-export const getInvocation = (
-  client: Client,
-  id: string,
-  query: { readonly wait?: number } = {},
-  options?: RequestOptions,
-): Promise<ApiResult<InvocationStatus>> =>
-  client.request('GET', path(id) + queryText(query), { ...options, schema: invocationStatus });
+export const getInvocation: Call<
+  [id: string, query?: { readonly wait?: number }],
+  InvocationStatus
+> = callWithQuery(getInvocationRoute);
 
 type TextFilter =
   | 'dag'
@@ -214,26 +215,14 @@ export type InvocationQuery = PageQuery & { readonly [Name in TextFilter]?: stri
 } & { readonly with?: Extra | `${Extra},${Extra}` | 'marks,summary,total' | undefined };
 
 /** One page, newest first. */
-export const listInvocations = (
-  client: Client,
-  query: InvocationQuery = {},
-  options?: RequestOptions,
-): Promise<ApiResult<InvocationPage>> =>
-  client.request('GET', `/api/v1/invocations${queryText(query)}`, {
-    ...options,
-    schema: invocationList,
-  });
+export const listInvocations: Call<[query?: InvocationQuery], InvocationPage> =
+  callWithQuery(listInvocationsRoute);
 
 /** The newest invocation of each DAG that has one. `dag` takes a comma-separated list of names. */
-export const listLatestInvocations = (
-  client: Client,
-  query: { readonly dag?: string | undefined } = {},
-  options?: RequestOptions,
-): Promise<ApiResult<{ invocations: LatestInvocation[]; history: HistoryStatus }>> =>
-  client.request('GET', `/api/v1/invocations/latest${queryText(query)}`, {
-    ...options,
-    schema: latestInvocations,
-  });
+export const listLatestInvocations: Call<
+  [query?: { readonly dag?: string | undefined }],
+  { invocations: LatestInvocation[]; history: HistoryStatus }
+> = callWithQuery(listLatestInvocationsRoute);
 
 /**
  * The invocation's events. `with: 'keys'` adds what other invocations did to the same keys. Events
@@ -245,50 +234,42 @@ export const getTrace = (
   query: { readonly with?: 'keys' } = {},
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationTrace>> =>
-  client.request('GET', `${path(id)}/trace${queryText(query)}`, {
-    ...options,
-    schema: skippingUnknownEvents(invocationTrace),
-  });
+  send(
+    client,
+    { ...getTraceRoute, answer: skippingUnknownEvents(invocationTrace) },
+    [id],
+    options,
+    query,
+  );
 
 /** The graph, layout and code as they were when the invocation ran. */
-export const getProgram = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<InvocationProgram>> =>
-  client.request('GET', `${path(id)}/program`, { ...options, schema: invocationProgram });
+export const getProgram: Call<[id: string], InvocationProgram> = call(getProgramRoute);
 
 /** The committed and dropped writes of a run, and the requests of its family. */
-export const getEffects = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<InvocationEffects>> =>
-  client.request('GET', `${path(id)}/effects`, { ...options, schema: invocationEffects });
+export const getEffects: Call<[id: string], InvocationEffects> = call(getEffectsRoute);
 
 /** A run's open waits with their answers and links, and how the others have ended. */
-export const getWaits = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<InvocationWaits>> =>
-  client.request('GET', `${path(id)}/waits`, { ...options, schema: invocationWaits });
+export const getWaits: Call<[id: string], InvocationWaits> = call(getWaitsRoute);
 
 /**
  * The request of one `fetch` of a run. `request` is that of its event `fetch.finished`, or else its
  * `sendAs`.
  */
-export const getRecordedRequest = (
+export function getRecordedRequest(
   client: Client,
   id: string,
   request: number | string,
   options?: RequestOptions & { readonly segment?: number | undefined },
-): Promise<ApiResult<RecordedRequest>> =>
-  client.request(
-    'GET',
-    `${path(id)}/requests/${encodeURIComponent(request)}${queryText({ segment: options?.segment })}`,
-    { ...options, schema: recordedRequest },
+): Promise<ApiResult<RecordedRequest>> {
+  // Unlike a name, a `sendAs` may have slashes.
+  const path = getRecordedRequestRoute.path.replace('{request}', encodeURIComponent(request));
+  return sendTo(
+    client,
+    getRecordedRequestRoute,
+    pathOf({ path }, [id]) + queryText({ segment: options?.segment }),
+    options,
   );
+}
 
 /** The outcome of one `fetch` of a run. `request` is the number in its event `fetch.finished`. */
 export const getRecordedResponse = (
@@ -297,14 +278,7 @@ export const getRecordedResponse = (
   request: number,
   options?: RequestOptions & { readonly segment?: number | undefined },
 ): Promise<ApiResult<RecordedResponse>> =>
-  client.request(
-    'GET',
-    `${path(id)}/responses/${request}${queryText({ segment: options?.segment })}`,
-    {
-      ...options,
-      schema: recordedResponse,
-    },
-  );
+  send(client, getRecordedResponseRoute, [id, request], options, { segment: options?.segment });
 
 /** Ends a wait with this value. Resolves when that is durable. A wait that has not begun keeps it. */
 export const resumeInvocation = (
@@ -314,9 +288,8 @@ export const resumeInvocation = (
   value?: unknown,
   options?: IdempotentOptions,
 ): Promise<ApiResult<{ readonly invocation: string }>> =>
-  client.request('POST', `${path(id)}/resume`, {
+  send(client, resumeInvocationRoute, [id], {
     ...options,
-    schema: invocationAccepted,
     body: { node, value },
     deduplicated: true,
   });
@@ -329,31 +302,19 @@ export const resumeByName = (
   value?: unknown,
   options?: IdempotentOptions,
 ): Promise<ApiResult<{ readonly invocation: string }>> =>
-  client.request('POST', `/api/v1/dags/${encodeURIComponent(dag)}/resume`, {
+  send(client, resumeNamedRoute, [dag], {
     ...options,
-    schema: invocationAccepted,
     body: { name, node, value },
     deduplicated: true,
   });
 
-export const cancelInvocation = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<InvocationStatus>> =>
-  client.request('DELETE', path(id), { ...options, schema: invocationStatus });
+export const cancelInvocation: Call<[id: string], InvocationStatus> = call(cancelInvocationRoute);
 
 /** Cancels many runs in one step, so that none of them begins meanwhile. */
-export const cancelInvocations = (
-  client: Client,
-  body: CancellationBody,
-  options?: RequestOptions,
-): Promise<ApiResult<{ readonly cancelled: readonly string[] }>> =>
-  client.request('POST', '/api/v1/invocations/cancel', {
-    ...options,
-    schema: cancelledInvocations,
-    body,
-  });
+export const cancelInvocations: Call<
+  [body: CancellationBody],
+  { readonly cancelled: readonly string[] }
+> = call(cancelInvocationsRoute);
 
 type GroupChoice = {
   /** Leaves out the runs that a handler has taken on, and the calls that were refused. */
@@ -363,16 +324,7 @@ type GroupChoice = {
 };
 
 /** Moves waiting runs to the newest versions. With `dryRun` it only tells which of them fit. */
-export const moveInvocations = (
-  client: Client,
-  body: MoveBody,
-  options?: RequestOptions,
-): Promise<ApiResult<MovedInvocations>> =>
-  client.request('POST', '/api/v1/invocations/move', {
-    ...options,
-    schema: movedInvocations,
-    body,
-  });
+export const moveInvocations: Call<[body: MoveBody], MovedInvocations> = call(moveInvocationsRoute);
 
 /** The history keeps pinned invocations when it makes room. */
 export const pinInvocation = (
@@ -381,7 +333,7 @@ export const pinInvocation = (
   pinned: boolean,
   options?: RequestOptions,
 ): Promise<ApiResult<InvocationStatus>> =>
-  client.request('PATCH', path(id), { ...options, schema: invocationStatus, body: { pinned } });
+  send(client, changeInvocationRoute, [id], { ...options, body: { pinned } });
 
 /** Takes a run out of its groups, or puts it back. With `group`, only out of that one. */
 export const dismissInvocation = (
@@ -390,31 +342,16 @@ export const dismissInvocation = (
   dismissed: boolean,
   { group, ...options }: RequestOptions & { readonly group?: string | undefined } = {},
 ): Promise<ApiResult<InvocationStatus>> =>
-  client.request('PATCH', path(id), {
-    ...options,
-    schema: invocationStatus,
-    body: { dismissed, group },
-  });
+  send(client, changeInvocationRoute, [id], { ...options, body: { dismissed, group } });
 
 /** The runs that wait with a prompt, or have failed and are neither retried nor dismissed, by cause. */
-export const listRunGroups = (
-  client: Client,
-  query: Pick<InvocationQuery, 'dag' | 'function' | 'limit'> & GroupChoice = {},
-  options?: RequestOptions,
-): Promise<ApiResult<RunGroupList>> =>
-  client.request('GET', `/api/v1/invocations/groups${queryText(query)}`, {
-    ...options,
-    schema: runGroupList,
-  });
+export const listRunGroups: Call<
+  [query?: Pick<InvocationQuery, 'dag' | 'function' | 'limit'> & GroupChoice],
+  RunGroupList
+> = callWithQuery(listRunGroupsRoute);
 
 /** One page of a group's runs, oldest first. */
-export const listRunsOfGroup = (
-  client: Client,
-  group: string,
-  query: PageQuery & GroupChoice = {},
-  options?: RequestOptions,
-): Promise<ApiResult<InvocationPage>> =>
-  client.request('GET', `/api/v1/invocations/groups/${segmentOf(group)}${queryText(query)}`, {
-    ...options,
-    schema: invocationList,
-  });
+export const listRunsOfGroup: Call<
+  [group: string, query?: PageQuery & GroupChoice],
+  InvocationPage
+> = callWithQuery(listRunsOfGroupRoute);

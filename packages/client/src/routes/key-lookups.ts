@@ -1,5 +1,6 @@
 /** `/api/v1/key-lookups`: many keys in one request, in current or past versions. */
-import { type KeyLookup, type KeyState, keyStates } from '@stormglass/contract';
+import { type KeyLookup, type KeyState, lookUpKeysRoute } from '@stormglass/contract';
+import { send } from '../http/calls.ts';
 import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
 export const lookUpKeys = (
@@ -7,4 +8,4 @@ export const lookUpKeys = (
   keys: readonly KeyLookup[],
   options?: RequestOptions,
 ): Promise<ApiResult<{ readonly states: readonly KeyState[] }>> =>
-  client.request('POST', '/api/v1/key-lookups', { ...options, schema: keyStates, body: { keys } });
+  send(client, lookUpKeysRoute, [], { ...options, body: { keys } });

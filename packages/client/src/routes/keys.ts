@@ -1,44 +1,55 @@
 /** `/api/v1/keys`: the key-value store. */
 import {
+  deleteKeyRoute,
+  getKeyHistoryRoute,
+  getKeyRoute,
   isPathSafeKey,
   type KeyDetail,
-  keyDetail,
   type KeyHistory,
-  keyHistory,
-  keyList,
   type KeyPage,
-  keyPrefixes,
   type KeyPrefixes,
-  keySummaries,
   type KeySummary,
   type KeyWritten,
-  keyWritten,
+  listKeyPrefixesRoute,
+  listKeysRoute,
+  pathWithoutKey,
+  putKeyRoute,
+  type Route,
+  summarizeKeysRoute,
 } from '@stormglass/contract';
+import {
+  type Call,
+  call,
+  callWithQuery,
+  pathOf,
+  type RouteRequest,
+  send,
+  sendTo,
+} from '../http/calls.ts';
 import type {
-  ApiRequest,
   ApiResult,
   Client,
   IdempotentOptions,
-  Method,
   RequestOptions,
   WriteOptions,
 } from '../http/client.ts';
-import { type PageQuery, queryText } from '../http/query.ts';
+import { type PageQuery, type Query, queryText } from '../http/query.ts';
 
 const HISTORY_PAGE_LENGTH = 50;
 
 /** Names the key in the query unless a path carries it safely. */
-function requestKey<T>(
+export function requestKey<Answer>(
   client: Client,
-  method: Method,
+  route: Route<string, Answer>,
   key: string,
-  { suffix = '', query = '', ...request }: ApiRequest<T> & { suffix?: string; query?: string },
-): Promise<ApiResult<T>> {
-  const name = encodeURIComponent(key);
+  request?: RouteRequest,
+  query: Query = {},
+): Promise<ApiResult<Answer>> {
+  const search = queryText(query);
   const path = isPathSafeKey(key)
-    ? `/api/v1/keys/${name}${suffix}${query}`
-    : `/api/v1/key${suffix}?name=${name}${query.replace('?', '&')}`;
-  return client.request(method, path, request);
+    ? pathOf(route, [key]) + search
+    : `${pathWithoutKey(route.path)}?name=${encodeURIComponent(key)}${search.replace('?', '&')}`;
+  return sendTo(client, route, path, request);
 }
 
 export type KeyQuery = PageQuery & {
@@ -48,19 +59,10 @@ export type KeyQuery = PageQuery & {
 };
 
 /** One page, in key order. */
-export const listKeys = (
-  client: Client,
-  query: KeyQuery = {},
-  options?: RequestOptions,
-): Promise<ApiResult<KeyPage>> =>
-  client.request('GET', `/api/v1/keys${queryText(query)}`, { ...options, schema: keyList });
+export const listKeys: Call<[query?: KeyQuery], KeyPage> = callWithQuery(listKeysRoute);
 
 /** The beginnings of the keys, up to their first `:` or `/`. */
-export const listKeyPrefixes = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<KeyPrefixes>> =>
-  client.request('GET', '/api/v1/key-prefixes', { ...options, schema: keyPrefixes });
+export const listKeyPrefixes: Call<[], KeyPrefixes> = call(listKeyPrefixesRoute);
 
 /** Up to 100 keys as `listKeys` has them, with small values and the number of kept versions. */
 export const summarizeKeys = (
@@ -68,19 +70,14 @@ export const summarizeKeys = (
   keys: readonly string[],
   options?: RequestOptions,
 ): Promise<ApiResult<{ readonly keys: readonly KeySummary[] }>> =>
-  client.request('POST', '/api/v1/key-summaries', {
-    ...options,
-    schema: keySummaries,
-    body: { keys },
-  });
+  send(client, summarizeKeysRoute, [], { ...options, body: { keys } });
 
 /** Fails with `key-not-found` if the key is absent. With `replica`, the value may be 100 ms old. */
 export const getKey = (
   client: Client,
   key: string,
   { replica, ...options }: RequestOptions & { readonly replica?: 'any' | undefined } = {},
-): Promise<ApiResult<KeyDetail>> =>
-  requestKey(client, 'GET', key, { ...options, query: queryText({ replica }), schema: keyDetail });
+): Promise<ApiResult<KeyDetail>> => requestKey(client, getKeyRoute, key, options, { replica });
 
 /** One page, newest first. Always sends a limit: the bare path may name a key that ends in `/history`. */
 export const getKeyHistory = (
@@ -89,12 +86,7 @@ export const getKeyHistory = (
   { cursor, limit = HISTORY_PAGE_LENGTH }: PageQuery = {},
   options?: RequestOptions,
 ): Promise<ApiResult<KeyHistory>> =>
-  requestKey(client, 'GET', key, {
-    ...options,
-    suffix: '/history',
-    query: queryText({ limit, cursor }),
-    schema: keyHistory,
-  });
+  requestKey(client, getKeyHistoryRoute, key, options, { limit, cursor });
 
 /** Resolves when the value is durable. With `ttlMs` this version is deleted after so many milliseconds. */
 export const putKey = (
@@ -106,9 +98,8 @@ export const putKey = (
     ...options
   }: WriteOptions & IdempotentOptions & { readonly ttlMs?: number | undefined } = {},
 ): Promise<ApiResult<KeyWritten>> =>
-  requestKey(client, 'PUT', key, {
+  requestKey(client, putKeyRoute, key, {
     ...options,
-    schema: keyWritten,
     body: ttlMs === undefined ? { value } : { value, ttlMs },
     deduplicated: true,
   });
@@ -118,4 +109,4 @@ export const deleteKey = (
   key: string,
   options?: WriteOptions & IdempotentOptions,
 ): Promise<ApiResult<KeyWritten>> =>
-  requestKey(client, 'DELETE', key, { ...options, schema: keyWritten, deduplicated: true });
+  requestKey(client, deleteKeyRoute, key, { ...options, deduplicated: true });

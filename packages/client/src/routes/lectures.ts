@@ -1,26 +1,17 @@
 /** `/api/v1/lectures`: lecture files. */
 import {
+  addLectureRoute,
+  deleteLectureRoute,
+  getLectureRoute,
   lectureDetail,
-  lectureList,
   type LectureSummary,
-  lectureSummary,
+  listLecturesRoute,
+  putLectureRoute,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
+import { type Call, call, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
-const PATH = '/api/v1/lectures';
-const pathOf = (id: string): string => `${PATH}/${segmentOf(id)}`;
-
-export const listLectures = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly LectureSummary[]>> =>
-  client.request('GET', PATH, { ...options, schema: lectureList });
+export const listLectures: Call<[], readonly LectureSummary[]> = call(listLecturesRoute);
 
 /** Returns the lecture's Markdown. */
 export const getLecture = (
@@ -28,10 +19,12 @@ export const getLecture = (
   id: string,
   options?: RequestOptions,
 ): Promise<ApiResult<string>> =>
-  client.request('GET', pathOf(id), {
-    ...options,
-    schema: lectureDetail.transform(({ text }) => text),
-  });
+  send(
+    client,
+    { ...getLectureRoute, answer: lectureDetail.transform(({ text }) => text) },
+    [id],
+    options,
+  );
 
 /** Fails with `lesson-untrue`, whose `problems` name the lines. */
 export const putLecture = (
@@ -40,7 +33,7 @@ export const putLecture = (
   text: string,
   options?: RequestOptions,
 ): Promise<ApiResult<LectureSummary>> =>
-  client.request('PUT', pathOf(id), { ...options, schema: lectureSummary, body: { text } });
+  send(client, putLectureRoute, [id], { ...options, body: { text } });
 
 /** {@link putLecture} under the id that the file's head names. */
 export const addLecture = (
@@ -48,11 +41,6 @@ export const addLecture = (
   text: string,
   options?: RequestOptions,
 ): Promise<ApiResult<LectureSummary>> =>
-  client.request('POST', PATH, { ...options, schema: lectureSummary, body: { text } });
+  send(client, addLectureRoute, [], { ...options, body: { text } });
 
-export const deleteLecture = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', pathOf(id), { ...options, schema: ignoredBody });
+export const deleteLecture: Call<[id: string], undefined> = call(deleteLectureRoute);

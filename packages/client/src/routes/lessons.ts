@@ -1,31 +1,23 @@
 /** `/api/v1/lessons`: lesson files, and the solutions that people submit. */
 import {
+  addLessonRoute,
+  deleteLessonRoute,
+  getLessonRoute,
   lessonBody,
   lessonDetail,
-  lessonList,
   type LessonSummary,
+  listLessonsRoute,
+  listSolutionsRoute,
+  putLessonRoute,
+  putSolutionRoute,
   type SolutionBody,
   type SolutionDetail,
-  solutionDetail,
-  solutionList,
   type UploadedLesson,
-  uploadedLesson,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
+import { type Call, call, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
-const pathOf = (id: string): string => `/api/v1/lessons/${segmentOf(id)}`;
-
-export const listLessons = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly LessonSummary[]>> =>
-  client.request('GET', '/api/v1/lessons', { ...options, schema: lessonList });
+export const listLessons: Call<[], readonly LessonSummary[]> = call(listLessonsRoute);
 
 /** Returns the lesson's Markdown. */
 export const getLesson = (
@@ -33,10 +25,12 @@ export const getLesson = (
   id: string,
   options?: RequestOptions,
 ): Promise<ApiResult<string>> =>
-  client.request('GET', pathOf(id), {
-    ...options,
-    schema: lessonDetail.transform(({ text }) => text),
-  });
+  send(
+    client,
+    { ...getLessonRoute, answer: lessonDetail.transform(({ text }) => text) },
+    [id],
+    options,
+  );
 
 /** Fails with `lesson-untrue`, whose `problems` name the lines. */
 export const putLesson = (
@@ -45,7 +39,7 @@ export const putLesson = (
   text: string,
   options?: RequestOptions,
 ): Promise<ApiResult<UploadedLesson>> =>
-  client.request('PUT', pathOf(id), { ...options, schema: uploadedLesson, body: { text } });
+  send(client, putLessonRoute, [id], { ...options, body: { text } });
 
 /** {@link putLesson} under the id that the file's head names. */
 export const addLesson = (
@@ -53,30 +47,16 @@ export const addLesson = (
   text: string,
   options?: RequestOptions,
 ): Promise<ApiResult<UploadedLesson>> =>
-  client.request('POST', '/api/v1/lessons', { ...options, schema: uploadedLesson, body: { text } });
+  send(client, addLessonRoute, [], { ...options, body: { text } });
 
-export const deleteLesson = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', pathOf(id), { ...options, schema: ignoredBody });
+export const deleteLesson: Call<[id: string], undefined> = call(deleteLessonRoute);
 
 /** Replaces the caller's earlier solution. */
-export const putSolution = (
-  client: Client,
-  lesson: string,
-  body: SolutionBody,
-  options?: RequestOptions,
-): Promise<ApiResult<SolutionDetail>> =>
-  client.request('PUT', `${pathOf(lesson)}/mine`, { ...options, schema: solutionDetail, body });
+export const putSolution: Call<[lesson: string, body: SolutionBody], SolutionDetail> =
+  call(putSolutionRoute);
 
-export const listSolutions = (
-  client: Client,
-  lesson: string,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly SolutionDetail[]>> =>
-  client.request('GET', `${pathOf(lesson)}/solutions`, { ...options, schema: solutionList });
+export const listSolutions: Call<[lesson: string], readonly SolutionDetail[]> =
+  call(listSolutionsRoute);
 
 /** Returns all solutions as one text for `lesson grade`. */
 export const exportSolutions = (
@@ -84,7 +64,6 @@ export const exportSolutions = (
   lesson: string,
   options?: RequestOptions,
 ): Promise<ApiResult<string>> =>
-  client.request('GET', `${pathOf(lesson)}/solutions?format=text`, {
-    ...options,
-    schema: lessonBody.shape.text,
+  send(client, { ...listSolutionsRoute, answer: lessonBody.shape.text }, [lesson], options, {
+    format: 'text',
   });

@@ -1,10 +1,7 @@
 /** `/api/v1/projects`. */
-import { type ProjectDetail, projectList } from '@stormglass/contract';
-import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
+import { listProjectsRoute, type ProjectDetail } from '@stormglass/contract';
+import { type Call, call } from '../http/calls.ts';
 
 /** The projects that have deployed the functions, DAGs and triggers of the space. */
-export const listProjects = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<{ readonly projects: readonly ProjectDetail[] }>> =>
-  client.request('GET', '/api/v1/projects', { ...options, schema: projectList });
+export const listProjects: Call<[], { readonly projects: readonly ProjectDetail[] }> =
+  call(listProjectsRoute);

@@ -1,57 +1,33 @@
 /** `/api/v1/indexes`, `/query` and `/count`: finding keys by the fields of their values. */
 import {
   type CountBody,
+  countKeysRoute,
+  deleteIndexRoute,
+  getIndexRoute,
   type IndexBody,
   type IndexDetail,
-  indexDetail,
-  indexList,
+  listIndexesRoute,
+  putIndexRoute,
   type QueryBody,
-  queryCount,
+  queryKeysRoute,
   type QueryPage,
-  queryPage,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-} from '../http/client.ts';
+import { type Call, call, callForField, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 import { mapResult } from '../http/results.ts';
 
-const path = (name: string) => `/api/v1/indexes/${segmentOf(name)}`;
-
 /** Declares an index, which is then built in the background. The same definition again changes nothing. */
-export const putIndex = (
-  client: Client,
-  name: string,
-  body: IndexBody,
-  options?: RequestOptions,
-): Promise<ApiResult<IndexDetail>> =>
-  client.request('PUT', path(name), { ...options, schema: indexDetail, body });
+export const putIndex: Call<[name: string, body: IndexBody], IndexDetail> = call(putIndexRoute);
 
-export const getIndex = (
-  client: Client,
-  name: string,
-  options?: RequestOptions,
-): Promise<ApiResult<IndexDetail>> =>
-  client.request('GET', path(name), { ...options, schema: indexDetail });
+export const getIndex: Call<[name: string], IndexDetail> = call(getIndexRoute);
 
 /** By name. */
-export const listIndexes = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly IndexDetail[]>> =>
-  client
-    .request('GET', '/api/v1/indexes', { ...options, schema: indexList })
-    .then((result) => mapResult(result, (list) => list.indexes));
+export const listIndexes: Call<[], readonly IndexDetail[]> = callForField(
+  listIndexesRoute,
+  'indexes',
+);
 
-export const deleteIndex = (
-  client: Client,
-  name: string,
-  options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', path(name), { ...options, schema: ignoredBody });
+export const deleteIndex: Call<[name: string], undefined> = call(deleteIndexRoute);
 
 /** JSON would drop `undefined`, so that the query finds more, and write `NaN` as `null`. */
 function checked<Body extends CountBody>(body: Body): Body {
@@ -68,7 +44,7 @@ export const queryKeys = async (
   body: QueryBody,
   options?: RequestOptions,
 ): Promise<ApiResult<QueryPage>> =>
-  client.request('POST', '/api/v1/query', { ...options, schema: queryPage, body: checked(body) });
+  send(client, queryKeysRoute, [], { ...options, body: checked(body) });
 
 /** The number of rows that a query would have. Throws like {@link queryKeys}. */
 export const countKeys = async (
@@ -77,10 +53,6 @@ export const countKeys = async (
   options?: RequestOptions,
 ): Promise<ApiResult<number>> =>
   mapResult(
-    await client.request('POST', '/api/v1/count', {
-      ...options,
-      schema: queryCount,
-      body: checked(body),
-    }),
+    await send(client, countKeysRoute, [], { ...options, body: checked(body) }),
     ({ count }) => count,
   );

@@ -1,28 +1,20 @@
 /** `/api/v1/questions`. */
 import {
   type AnswerBody,
+  answerQuestionRoute,
+  changeQuestionRoute,
+  getQuestionRoute,
+  openQuestionRoute,
   type QuestionBody,
   type QuestionDetail,
-  questionDetail,
   type QuestionStatus,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, type RequestOptions, segmentOf } from '../http/client.ts';
+import { type Call, call, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
-const path = (id: string) => `/api/v1/questions/${segmentOf(id)}`;
+export const openQuestion: Call<[body: QuestionBody], QuestionDetail> = call(openQuestionRoute);
 
-export const openQuestion = (
-  client: Client,
-  body: QuestionBody,
-  options?: RequestOptions,
-): Promise<ApiResult<QuestionDetail>> =>
-  client.request('POST', '/api/v1/questions', { ...options, schema: questionDetail, body });
-
-export const getQuestion = (
-  client: Client,
-  id: string,
-  options?: RequestOptions,
-): Promise<ApiResult<QuestionDetail>> =>
-  client.request('GET', path(id), { ...options, schema: questionDetail });
+export const getQuestion: Call<[id: string], QuestionDetail> = call(getQuestionRoute);
 
 /** Opening a closed or shown question starts a second vote. */
 export const setQuestionStatus = (
@@ -31,13 +23,8 @@ export const setQuestionStatus = (
   status: QuestionStatus,
   options?: RequestOptions,
 ): Promise<ApiResult<QuestionDetail>> =>
-  client.request('PATCH', path(id), { ...options, schema: questionDetail, body: { status } });
+  send(client, changeQuestionRoute, [id], { ...options, body: { status } });
 
 /** Fails with `question-closed`. */
-export const answerQuestion = (
-  client: Client,
-  id: string,
-  body: AnswerBody,
-  options?: RequestOptions,
-): Promise<ApiResult<QuestionDetail>> =>
-  client.request('PUT', `${path(id)}/mine`, { ...options, schema: questionDetail, body });
+export const answerQuestion: Call<[id: string, body: AnswerBody], QuestionDetail> =
+  call(answerQuestionRoute);

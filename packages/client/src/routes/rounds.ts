@@ -1,37 +1,25 @@
 /** `/api/v1/class/rounds`: everybody buys a tea. */
 import {
+  changeRoundRoute,
+  getRoundRoute,
+  getShopRepairsRoute,
+  listRoundsRoute,
+  openRoundRoute,
   type RoundBody,
-  roundList,
   type RoundState,
-  roundState,
   type ShopRepairs,
-  shopRepairs,
+  tapRoundRoute,
 } from '@stormglass/contract';
+import { type Call, call, send } from '../http/calls.ts';
 import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 
-const PATH = '/api/v1/class/rounds';
-
 /** Closes the round before, and fills the stock again. */
-export const openRound = (
-  client: Client,
-  body: RoundBody = {},
-  options?: RequestOptions,
-): Promise<ApiResult<RoundState>> =>
-  client.request('POST', PATH, { ...options, schema: roundState, body });
+export const openRound: Call<[body?: RoundBody], RoundState> = call(openRoundRoute);
 
 /** Oldest first. */
-export const listRounds = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly RoundState[]>> =>
-  client.request('GET', PATH, { ...options, schema: roundList });
+export const listRounds: Call<[], readonly RoundState[]> = call(listRoundsRoute);
 
-export const getRound = (
-  client: Client,
-  round: number,
-  options?: RequestOptions,
-): Promise<ApiResult<RoundState>> =>
-  client.request('GET', `${PATH}/${round}`, { ...options, schema: roundState });
+export const getRound: Call<[round: number], RoundState> = call(getRoundRoute);
 
 /** Resolves when the runs of all its taps have ended. */
 export const closeRound = (
@@ -39,23 +27,14 @@ export const closeRound = (
   round: number,
   options?: RequestOptions,
 ): Promise<ApiResult<RoundState>> =>
-  client.request('PATCH', `${PATH}/${round}`, {
-    ...options,
-    schema: roundState,
-    body: { status: 'closed' },
-  });
+  send(client, changeRoundRoute, [round], { ...options, body: { status: 'closed' } });
 
 /** Resolves before the run starts. A second tap changes nothing. Fails with `round-closed`. */
 export const tapRound = (
   client: Client,
   round: number,
   options?: RequestOptions,
-): Promise<ApiResult<RoundState>> =>
-  client.request('PUT', `${PATH}/${round}/mine`, { ...options, schema: roundState, body: {} });
+): Promise<ApiResult<RoundState>> => send(client, tapRoundRoute, [round], { ...options, body: {} });
 
 /** Each repair's `draft` fits {@link openRound}. */
-export const getShopRepairs = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<ShopRepairs>> =>
-  client.request('GET', '/api/v1/class/repairs', { ...options, schema: shopRepairs });
+export const getShopRepairs: Call<[], ShopRepairs> = call(getShopRepairsRoute);

@@ -1,24 +1,18 @@
 /** `/api/v1/outbound-hosts` and `/api/v1/secrets`: where functions may send requests, and with what. */
 import {
+  deleteSecretRoute,
+  getOutboundHostsRoute,
+  getSecretRoute,
+  listSecretsRoute,
   type OutboundHostList,
-  outboundHostList,
+  putOutboundHostsRoute,
+  putSecretRoute,
   type SecretBody,
   type SecretDetail,
-  secretDetail,
-  secretList,
 } from '@stormglass/contract';
-import {
-  type ApiResult,
-  type Client,
-  ignoredBody,
-  type RequestOptions,
-  segmentOf,
-  spacePath,
-} from '../http/client.ts';
+import { type Call, call, callForField, inSpace, send } from '../http/calls.ts';
+import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
 import { mapResult } from '../http/results.ts';
-
-const HOSTS = '/api/v1/outbound-hosts';
-const path = (name: string) => `/api/v1/secrets/${segmentOf(name)}`;
 
 type ListOptions = RequestOptions & { readonly space?: string };
 
@@ -27,10 +21,12 @@ export const getOutboundHostList = (
   client: Client,
   { space, ...options }: ListOptions = {},
 ): Promise<ApiResult<OutboundHostList>> =>
-  client.request('GET', space === undefined ? HOSTS : `${spacePath(space)}/outbound-hosts`, {
-    ...options,
-    schema: outboundHostList,
-  });
+  send(
+    client,
+    space === undefined ? getOutboundHostsRoute : inSpace(getOutboundHostsRoute, space),
+    [],
+    options,
+  );
 
 /** Like {@link getOutboundHostList}, without the flags. */
 export const getOutboundHosts = (
@@ -51,38 +47,19 @@ export const putOutboundHosts = (
     ...options
   }: RequestOptions & { readonly harmless?: readonly string[] | undefined } = {},
 ): Promise<ApiResult<readonly string[]>> =>
-  client
-    .request('PUT', HOSTS, { ...options, schema: outboundHostList, body: { hosts, harmless } })
-    .then((result) => mapResult(result, (list) => list.hosts));
+  send(client, putOutboundHostsRoute, [], { ...options, body: { hosts, harmless } }).then(
+    (result) => mapResult(result, (list) => list.hosts),
+  );
 
 /** By name, without their values. */
-export const listSecrets = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<readonly SecretDetail[]>> =>
-  client
-    .request('GET', '/api/v1/secrets', { ...options, schema: secretList })
-    .then((result) => mapResult(result, (list) => list.secrets));
+export const listSecrets: Call<[], readonly SecretDetail[]> = callForField(
+  listSecretsRoute,
+  'secrets',
+);
 
-export const getSecret = (
-  client: Client,
-  name: string,
-  options?: RequestOptions,
-): Promise<ApiResult<SecretDetail>> =>
-  client.request('GET', path(name), { ...options, schema: secretDetail });
+export const getSecret: Call<[name: string], SecretDetail> = call(getSecretRoute);
 
 /** Creates or replaces a secret. When this resolves, every machine uses the new value. */
-export const putSecret = (
-  client: Client,
-  name: string,
-  body: SecretBody,
-  options?: RequestOptions,
-): Promise<ApiResult<SecretDetail>> =>
-  client.request('PUT', path(name), { ...options, schema: secretDetail, body });
+export const putSecret: Call<[name: string, body: SecretBody], SecretDetail> = call(putSecretRoute);
 
-export const deleteSecret = (
-  client: Client,
-  name: string,
-  options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', path(name), { ...options, schema: ignoredBody });
+export const deleteSecret: Call<[name: string], undefined> = call(deleteSecretRoute);

@@ -1,39 +1,27 @@
 /** Sign-in for pages, which exchange a code or the token for a cookie. */
 import {
+  getPersonalLinkRoute,
+  getPersonRoute,
   type PersonalLinkDetail,
-  personalLinkDetail,
   type PersonDetail,
-  personDetail,
+  revokePersonalLinkRoute,
+  signInRoute,
+  signOutRoute,
 } from '@stormglass/contract';
-import { type ApiResult, type Client, ignoredBody, type RequestOptions } from '../http/client.ts';
+import { type Call, call } from '../http/calls.ts';
 
 /** The person that the token or cookie identifies. Fails with `unauthorized`. */
-export const getPerson = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<PersonDetail>> =>
-  client.request('GET', '/api/v1/me', { ...options, schema: personDetail });
+export const getPerson: Call<[], PersonDetail> = call(getPersonRoute);
 
 /** Fails with `wrong-secret`, `class-full`, `invitation-over` or `too-many-tries`. */
-export const signIn = (
-  client: Client,
-  body: { readonly secret: string; readonly name?: string; readonly personalLink?: string },
-  options?: RequestOptions,
-): Promise<ApiResult<PersonDetail>> =>
-  client.request('POST', '/api/v1/sign-in', { ...options, schema: personDetail, body });
+export const signIn: Call<
+  [body: { readonly secret: string; readonly name?: string; readonly personalLink?: string }],
+  PersonDetail
+> = call(signInRoute);
 
-export const signOut = (client: Client, options?: RequestOptions): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', '/api/v1/me', { ...options, schema: ignoredBody });
+export const signOut: Call<[], undefined> = call(signOutRoute);
 
 /** The link with which an invited person comes back on another device. It is made at the first call. */
-export const getPersonalLink = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<PersonalLinkDetail>> =>
-  client.request('PUT', '/api/v1/me/link', { ...options, schema: personalLinkDetail });
+export const getPersonalLink: Call<[], PersonalLinkDetail> = call(getPersonalLinkRoute);
 
-export const revokePersonalLink = (
-  client: Client,
-  options?: RequestOptions,
-): Promise<ApiResult<undefined>> =>
-  client.request('DELETE', '/api/v1/me/link', { ...options, schema: ignoredBody });
+export const revokePersonalLink: Call<[], undefined> = call(revokePersonalLinkRoute);

@@ -1,35 +1,26 @@
 /** `/api/v1/triggers`: HTTP endpoints and schedules. */
 import {
+  deleteTriggerRoute,
+  getTriggerRoute,
+  listTriggersRoute,
+  putTriggerRoute,
   type TriggerBody,
   type TriggerDetail,
-  triggerDetail,
-  triggerList,
 } from '@stormglass/contract';
-import {
-  deleteRoute,
-  type GetRoute,
-  getRoute,
-  type ListRoute,
-  listRoute,
-  type PutRoute,
-  putRoute,
-} from './definition-routes.ts';
+import { type Call, call, callForField } from '../http/calls.ts';
+import type { WriteOptions } from '../http/client.ts';
 
 /** By name. */
-export const listTriggers: ListRoute<TriggerDetail> = /* @__PURE__ */ listRoute(
+export const listTriggers: Call<[], readonly TriggerDetail[]> = callForField(
+  listTriggersRoute,
   'triggers',
-  triggerList,
 );
 
-export const getTrigger: GetRoute<TriggerDetail> = /* @__PURE__ */ getRoute(
-  'triggers',
-  triggerDetail,
-);
+export const getTrigger: Call<[name: string], TriggerDetail> = call(getTriggerRoute);
 
 /** Creates or replaces a trigger. Its function or DAG must exist. */
-export const putTrigger: PutRoute<TriggerBody, TriggerDetail> = /* @__PURE__ */ putRoute(
-  'triggers',
-  triggerDetail,
-);
+export const putTrigger: Call<[name: string, body: TriggerBody], TriggerDetail, WriteOptions> =
+  call(putTriggerRoute);
 
-export const deleteTrigger = /* @__PURE__ */ deleteRoute('triggers');
+export const deleteTrigger: Call<[name: string], undefined, WriteOptions> =
+  call(deleteTriggerRoute);

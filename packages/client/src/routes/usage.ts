@@ -1,12 +1,9 @@
 /** `/api/v1/usage`. */
-import { keyUsage, type KeyUsage } from '@stormglass/contract';
-import type { ApiResult, Client, RequestOptions } from '../http/client.ts';
-import { queryText } from '../http/query.ts';
+import { getUsageRoute, type KeyUsage } from '@stormglass/contract';
+import { type Call, callWithQuery } from '../http/calls.ts';
 
 /** The keys and bytes below a prefix. An answer with a `cursor` has counted only a part of them. */
-export const getUsage = (
-  client: Client,
-  query: { readonly prefix?: string | undefined; readonly cursor?: string | undefined } = {},
-  options?: RequestOptions,
-): Promise<ApiResult<KeyUsage>> =>
-  client.request('GET', `/api/v1/usage${queryText(query)}`, { ...options, schema: keyUsage });
+export const getUsage: Call<
+  [query?: { readonly prefix?: string | undefined; readonly cursor?: string | undefined }],
+  KeyUsage
+> = callWithQuery(getUsageRoute);

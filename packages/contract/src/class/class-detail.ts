@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/class`.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 import { personSummary } from './people.ts';
 import { questionState } from './question-state.ts';
 
@@ -13,7 +14,7 @@ const classAddress = z.object({
 });
 export type ClassAddress = z.infer<typeof classAddress>;
 
-export const classDetail = z.object({
+const classDetail = z.object({
   title: z.string().optional(),
   /** False if only this machine can reach the server. */
   isOpenToNetwork: z.boolean(),
@@ -33,10 +34,14 @@ export type ClassDetail = z.infer<typeof classDetail>;
 const votes = z.array(z.object({ person: z.string(), answer: z.number() }));
 
 /** Rounds, solutions and spaces are further fields. */
-export const classExport = z.looseObject({
+const classExport = z.looseObject({
   title: z.string().optional(),
   exportedAt: z.string(),
   people: z.array(personSummary.pick({ id: true, name: true, role: true, space: true })),
   questions: z.array(questionState.extend({ votes, votesBefore: votes })),
 });
 export type ClassExport = z.infer<typeof classExport>;
+
+export const getClassRoute = route('GET', '/class', classDetail);
+export const closeClassRoute = route('DELETE', '/class');
+export const exportClassRoute = route('GET', '/class/export', classExport);

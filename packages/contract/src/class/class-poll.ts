@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/class/poll`: the class over HTTP, for a page whose WebSocket does not open.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 import { leadState } from './lead.ts';
 import { personSummary } from './people.ts';
 import { questionState } from './question-state.ts';
@@ -10,7 +11,7 @@ import { personDetail } from './sign-in.ts';
 
 const count = z.number().int().min(0);
 
-export const classPollBody = z.strictObject({
+const classPollBody = z.strictObject({
   /** Any text that tells the pages of one person apart. */
   page: z.string().max(40).optional(),
   /** The sender's own position, as in a `here` frame. Default: `with`. */
@@ -31,3 +32,5 @@ export const classPoll = z.object({
   rounds: roundsState.optional(),
 });
 export type ClassPoll = z.infer<typeof classPoll>;
+
+export const pollClassRoute = route('POST', '/class/poll', classPoll, classPollBody);

@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/invitations`, and the facts that the join page gets before somebody signs in.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 import { givenTime } from '../values/given-time.ts';
 import { invitedRole } from './people.ts';
 import { accessRoles, tokenRoles } from './roles.ts';
@@ -10,7 +11,7 @@ import { signInBody } from './sign-in.ts';
 /** The most invited people on one server. */
 export const PEOPLE_MAX = 2_000;
 
-export const invitationPatch = z.strictObject({
+const invitationPatch = z.strictObject({
   title: z.string().trim().max(100).optional(),
   /** When the invitation and its sign-ins end (ISO 8601). Default: in four hours. */
   until: givenTime.optional(),
@@ -21,7 +22,7 @@ export const invitationPatch = z.strictObject({
 });
 export type InvitationPatch = z.infer<typeof invitationPatch>;
 
-export const invitationBody = invitationPatch.extend({ role: invitedRole });
+const invitationBody = invitationPatch.extend({ role: invitedRole });
 export type InvitationBody = z.infer<typeof invitationBody>;
 
 export const invitationDetail = z.object({
@@ -39,18 +40,18 @@ export const invitationDetail = z.object({
 });
 export type InvitationDetail = z.infer<typeof invitationDetail>;
 
-export const invitationList = z.array(invitationDetail);
+const invitationList = z.array(invitationDetail);
 
-export const signInOptions = z.object({
+const signInOptions = z.object({
   hasInvitations: z.boolean(),
   /** True if `npm run class` started the server, else absent. */
   isStartedForClass: z.boolean().optional(),
 });
 export type SignInOptions = z.infer<typeof signInOptions>;
 
-export const signInPreviewBody = signInBody.omit({ name: true });
+const signInPreviewBody = signInBody.omit({ name: true });
 
-export const signInPreview = z.object({
+const signInPreview = z.object({
   role: z.enum(accessRoles),
   title: z.string().optional(),
   /** The name of the person who invites. Absent for the owner's secrets. */
@@ -69,3 +70,25 @@ export const signInPreview = z.object({
   isPersonal: z.boolean().optional(),
 });
 export type SignInPreview = z.infer<typeof signInPreview>;
+
+export const listInvitationsRoute = route('GET', '/invitations', invitationList);
+export const createInvitationRoute = route(
+  'POST',
+  '/invitations',
+  invitationDetail,
+  invitationBody,
+);
+export const changeInvitationRoute = route(
+  'PATCH',
+  '/invitations/{id}',
+  invitationDetail,
+  invitationPatch,
+);
+export const endInvitationRoute = route('DELETE', '/invitations/{id}');
+export const getSignInOptionsRoute = route('GET', '/sign-in', signInOptions);
+export const previewSignInRoute = route(
+  'POST',
+  '/sign-in/preview',
+  signInPreview,
+  signInPreviewBody,
+);

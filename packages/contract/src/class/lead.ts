@@ -2,6 +2,7 @@
  * The presenter's place: a register in which the highest number wins.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 
 /** Reads null as absent. */
 const optional = <Schema extends z.ZodType>(schema: Schema) =>
@@ -61,3 +62,12 @@ export const leadState = z.object({
   at: leadPlace.optional(),
 });
 export type LeadState = z.infer<typeof leadState>;
+
+/** A place, or `{"at": place}` as a {@link leadState} has it. */
+const leadBody = leadPlace.extend({ at: leadPlace.optional() });
+
+const leadNumber = leadState.pick({ number: true });
+
+export const getLeadRoute = route('GET', '/lead', leadState);
+export const putLeadRoute = route('PUT', '/lead', leadNumber, leadBody);
+export const endLeadRoute = route('DELETE', '/lead');

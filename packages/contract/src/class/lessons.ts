@@ -2,6 +2,7 @@
  * Lessons on a server, and the solutions that people submit.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 
 /** A lesson file. Sending it as `text/markdown` means the same. */
 export const lessonBody = z.strictObject({ text: z.string() });
@@ -18,7 +19,7 @@ export const lessonSummary = z.object({
   isBuiltIn: z.boolean(),
 });
 export type LessonSummary = z.infer<typeof lessonSummary>;
-export const uploadedLesson = lessonSummary.extend({
+const uploadedLesson = lessonSummary.extend({
   /** Weaknesses that did not refuse the file. */
   warnings: z.array(z.object({ line: z.number(), detail: z.string() })).optional(),
 });
@@ -28,14 +29,14 @@ export const lessonDetail = lessonSummary.extend({
   /** The lesson as this server's player takes it. Its shape may change with any release. */
   parsed: z.unknown().optional(),
 });
-export const lessonList = z.array(
+const lessonList = z.array(
   lessonSummary.extend({
     /** True if the caller has submitted a solution with `isDone`. */
     isDone: z.boolean().optional(),
   }),
 );
 
-export const lectureSummary = z.object({
+const lectureSummary = z.object({
   id: z.string(),
   title: z.string(),
   goal: z.string().optional(),
@@ -45,7 +46,7 @@ export const lectureSummary = z.object({
   isBuiltIn: z.boolean(),
 });
 export type LectureSummary = z.infer<typeof lectureSummary>;
-export const lectureList = z.array(lectureSummary);
+const lectureList = z.array(lectureSummary);
 export const lectureDetail = lectureSummary.extend({
   ...lessonBody.shape,
   /** The lecture as this server's player takes it. Its shape may change with any release. */
@@ -53,7 +54,7 @@ export const lectureDetail = lectureSummary.extend({
 });
 
 /** `verdict` and `ways` are what the person's browser reports. The server does not check them. */
-export const solutionBody = z.strictObject({
+const solutionBody = z.strictObject({
   solution: z.string(),
   verdict: z.enum(['holds', 'broken', 'never-happens', 'not-allowed', 'unreadable']),
   ways: z.number().int().min(0).default(0),
@@ -74,6 +75,19 @@ export const solutionDetail = z.object({
   hasLeft: z.boolean().optional(),
 });
 export type SolutionDetail = z.infer<typeof solutionDetail>;
-export const solutionList = z.array(solutionDetail);
+const solutionList = z.array(solutionDetail);
 
 export const solutionsQuery = z.object({ format: z.enum(['json', 'text']).default('json') });
+
+export const listLecturesRoute = route('GET', '/lectures', lectureList);
+export const addLectureRoute = route('POST', '/lectures', lectureSummary, lessonBody);
+export const getLectureRoute = route('GET', '/lectures/{id}', lectureDetail);
+export const putLectureRoute = route('PUT', '/lectures/{id}', lectureSummary, lessonBody);
+export const deleteLectureRoute = route('DELETE', '/lectures/{id}');
+export const listLessonsRoute = route('GET', '/lessons', lessonList);
+export const addLessonRoute = route('POST', '/lessons', uploadedLesson, lessonBody);
+export const getLessonRoute = route('GET', '/lessons/{id}', lessonDetail);
+export const putLessonRoute = route('PUT', '/lessons/{id}', uploadedLesson, lessonBody);
+export const deleteLessonRoute = route('DELETE', '/lessons/{id}');
+export const putSolutionRoute = route('PUT', '/lessons/{id}/mine', solutionDetail, solutionBody);
+export const listSolutionsRoute = route('GET', '/lessons/{id}/solutions', solutionList);

@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/people` and of `PATCH /api/v1/me`.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 import { accessRoles } from './roles.ts';
 
 /** Only the token and the link that `npm run class` prints make an owner. */
@@ -12,7 +13,7 @@ const personName = z.string().trim().min(1).max(100);
 
 export const mePatch = z.strictObject({ name: personName });
 
-export const personPatch = z.strictObject({
+const personPatch = z.strictObject({
   role: invitedRole.optional(),
   name: personName.optional(),
 });
@@ -31,4 +32,8 @@ export const personSummary = z.object({
 });
 export type PersonSummary = z.infer<typeof personSummary>;
 
-export const personList = z.array(personSummary);
+const personList = z.array(personSummary);
+
+export const listPeopleRoute = route('GET', '/people', personList);
+export const changePersonRoute = route('PATCH', '/people/{id}', personSummary, personPatch);
+export const removePersonRoute = route('DELETE', '/people/{id}');

@@ -2,11 +2,12 @@
  * Bodies of `/api/v1/questions`.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 import { questionState, questionStatus } from './question-state.ts';
 
 export const ANSWERS_MAX = 10;
 
-export const questionBody = z.union(
+const questionBody = z.union(
   [
     z.strictObject({ lesson: z.string().min(1).max(200), step: z.number().int().min(1) }),
     z.strictObject({
@@ -18,9 +19,9 @@ export const questionBody = z.union(
 );
 export type QuestionBody = z.infer<typeof questionBody>;
 
-export const questionPatch = z.strictObject({ status: questionStatus });
+const questionPatch = z.strictObject({ status: questionStatus });
 
-export const answerBody = z.strictObject({
+const answerBody = z.strictObject({
   /** The index of the answer, from 0. */
   answer: z.number().int().min(0),
   /** Keeps an answer that was delayed from counting in a later round. */
@@ -33,3 +34,8 @@ export const questionDetail = questionState.extend({
   people: z.array(z.object({ id: z.string(), name: z.string() })).optional(),
 });
 export type QuestionDetail = z.infer<typeof questionDetail>;
+
+export const openQuestionRoute = route('POST', '/questions', questionDetail, questionBody);
+export const getQuestionRoute = route('GET', '/questions/{id}', questionDetail);
+export const changeQuestionRoute = route('PATCH', '/questions/{id}', questionDetail, questionPatch);
+export const answerQuestionRoute = route('PUT', '/questions/{id}/mine', questionDetail, answerBody);

@@ -3,6 +3,7 @@
  */
 import { allLevels } from '@stormglass/core';
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 import { versionVector } from '../values/version-vector.ts';
 
 const tapStatus = z.enum(['waiting', 'counted', 'lost', 'unjudged', 'failed']);
@@ -74,3 +75,5 @@ export const roundsState = z.object({
   before: roundState.optional(),
 });
 export type RoundsState = z.infer<typeof roundsState>;
+
+export const getRoundRoute = route('GET', '/class/rounds/{id}', roundState);

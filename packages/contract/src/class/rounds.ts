@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { dagInvocationBody, type Draft } from '../http/invocations.ts';
+import { route } from '../http/route.ts';
 import { roundState } from './round-state.ts';
 
 /** `consistency` and `draft` apply to every run of the round, as they would to one invocation. */
@@ -12,10 +13,10 @@ export const roundBody = dagInvocationBody.pick({ consistency: true, draft: true
 });
 export type RoundBody = Omit<z.input<typeof roundBody>, 'draft'> & { draft?: Draft | undefined };
 
-export const roundPatch = z.strictObject({ status: z.literal('closed') });
+const roundPatch = z.strictObject({ status: z.literal('closed') });
 
 /** A tap chooses nothing. */
-export const tapBody = z.strictObject({});
+const tapBody = z.strictObject({});
 
 const repair = z.object({
   kind: z.enum(['update', 'serializable', 'merge']),
@@ -51,4 +52,10 @@ export const shopRepairs = z.object({
 });
 export type ShopRepairs = z.infer<typeof shopRepairs>;
 
-export const roundList = z.array(roundState);
+const roundList = z.array(roundState);
+
+export const getShopRepairsRoute = route('GET', '/class/repairs', shopRepairs);
+export const listRoundsRoute = route('GET', '/class/rounds', roundList);
+export const openRoundRoute = route('POST', '/class/rounds', roundState, roundBody);
+export const changeRoundRoute = route('PATCH', '/class/rounds/{id}', roundState, roundPatch);
+export const tapRoundRoute = route('PUT', '/class/rounds/{id}/mine', roundState, tapBody);

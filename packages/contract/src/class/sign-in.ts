@@ -2,6 +2,8 @@
  * Bodies of `/api/v1/sign-in` and `/api/v1/me`.
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
+import { mePatch } from './people.ts';
 import { accessRoles, tokenRoles } from './roles.ts';
 
 export const signInBody = z.strictObject({
@@ -12,7 +14,7 @@ export const signInBody = z.strictObject({
   personalLink: z.string().optional(),
 });
 
-export const personalLinkDetail = z.object({
+const personalLinkDetail = z.object({
   /** `<address>/join#<secret>`. The secret works at every address of the server. */
   link: z.string(),
 });
@@ -30,3 +32,10 @@ export const personDetail = z.object({
   tokenRole: z.enum(tokenRoles).optional(),
 });
 export type PersonDetail = z.infer<typeof personDetail>;
+
+export const getPersonRoute = route('GET', '/me', personDetail);
+export const changeMyNameRoute = route('PATCH', '/me', personDetail, mePatch);
+export const signOutRoute = route('DELETE', '/me');
+export const getPersonalLinkRoute = route('PUT', '/me/link', personalLinkDetail);
+export const revokePersonalLinkRoute = route('DELETE', '/me/link');
+export const signInRoute = route('POST', '/sign-in', personDetail, signInBody);

@@ -2,10 +2,11 @@
  * Named tokens: credentials for the space `main`, each with a role (docs/operating/access.md#named-tokens).
  */
 import * as z from 'zod';
+import { route } from '../http/route.ts';
 import { givenTime } from '../values/given-time.ts';
 import { tokenRoles } from './roles.ts';
 
-export const tokenBody = z.strictObject({
+const tokenBody = z.strictObject({
   name: z
     .string()
     .trim()
@@ -33,4 +34,8 @@ export type TokenDetail = z.infer<typeof tokenDetail>;
 export const tokenCreated = tokenDetail.extend({ secret: z.string() });
 export type TokenCreated = z.infer<typeof tokenCreated>;
 
-export const tokenList = z.object({ tokens: z.array(tokenDetail) });
+const tokenList = z.object({ tokens: z.array(tokenDetail) });
+
+export const listTokensRoute = route('GET', '/tokens', tokenList);
+export const createTokenRoute = route('POST', '/tokens', tokenCreated, tokenBody);
+export const deleteTokenRoute = route('DELETE', '/tokens/{name}');

@@ -5,6 +5,7 @@ import { deliveries, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { runComparison } from '../events/run-comparison.ts';
 import { bundleBody } from './bundles.ts';
+import { route } from './route.ts';
 
 export const isDefinitionPath = (text: string): boolean =>
   /^(?:functions|dags)\/[\w-]+$/u.test(text);
@@ -12,7 +13,7 @@ export const isDefinitionPath = (text: string): boolean =>
 const REPLAYED_RUNS_MAX = 500;
 export const REPLAYED_RUNS_DEFAULT = 50;
 
-export const replayBody = z
+const replayBody = z
   .strictObject({
     /** Laid over the published code. */
     draft: z
@@ -68,7 +69,7 @@ const replayedRun = z.discriminatedUnion('verdict', [
 ]);
 export type ReplayedRun = z.infer<typeof replayedRun>;
 
-export const replayed = z.object({
+const replayed = z.object({
   same: z.number(),
   differs: z.number(),
   cannot: z.number(),
@@ -135,7 +136,7 @@ const reachRow = z.discriminatedUnion('kind', [
 ]);
 export type ReachRow = z.infer<typeof reachRow>;
 
-export const reach = z.object({
+const reach = z.object({
   /** The version that is followed, as far as the history knows it. */
   origin: z.object({
     key: z.string(),
@@ -162,3 +163,6 @@ export const reach = z.object({
   ),
 });
 export type Reach = z.infer<typeof reach>;
+
+export const getReachRoute = route('GET', '/reach', reach);
+export const replayRunsRoute = route('POST', '/replays', replayed, replayBody);

@@ -2,10 +2,11 @@
  * Bodies of `/api/v1/api-keys` (docs/guides/triggers.md).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 const names = z.array(z.string().max(200)).max(1_000);
 
-export const apiKeyBody = z.strictObject({
+const apiKeyBody = z.strictObject({
   /** A label for people. Several API keys may have the same. */
   name: z.string().trim().max(100).optional(),
   /** The triggers whose HTTP endpoints the API key opens. */
@@ -34,3 +35,7 @@ export const apiKeyCreated = apiKeyDetail.extend({ secret: z.string() });
 export type ApiKeyCreated = z.infer<typeof apiKeyCreated>;
 
 export const apiKeyList = z.object({ apiKeys: z.array(apiKeyDetail) });
+
+export const listApiKeysRoute = route('GET', '/api-keys', apiKeyList);
+export const createApiKeyRoute = route('POST', '/api-keys', apiKeyCreated, apiKeyBody);
+export const deleteApiKeyRoute = route('DELETE', '/api-keys/{id}');

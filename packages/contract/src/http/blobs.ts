@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/blobs` and `/api/v1/blob-lookups` (docs/reference/python.md#files).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 export const BLOB_BYTES_MAX = 2 ** 30;
 /** For one function, and for one lookup. */
@@ -17,9 +18,13 @@ export const shownBlobTable = z.record(
   z.object({ sha256: z.string(), bytes: z.number() }),
 );
 
-export const blobLookupsBody = z.strictObject({ hashes: z.array(sha256).max(BLOBS_MAX) });
-export const missingBlobs = z.object({ missing: z.array(z.string()) });
+const blobLookupsBody = z.strictObject({ hashes: z.array(sha256).max(BLOBS_MAX) });
+const missingBlobs = z.object({ missing: z.array(z.string()) });
 
 /** `bytes` have arrived. The blob is stored once that is all of it. */
-export const blobReceived = z.object({ sha256: z.string(), bytes: z.number() });
+const blobReceived = z.object({ sha256: z.string(), bytes: z.number() });
 export type BlobReceived = z.infer<typeof blobReceived>;
+
+export const lookUpBlobsRoute = route('POST', '/blob-lookups', missingBlobs, blobLookupsBody);
+export const getBlobRoute = route('GET', '/blobs/{sha256}');
+export const putBlobRoute = route('PUT', '/blobs/{sha256}', blobReceived);

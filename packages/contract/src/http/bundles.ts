@@ -9,8 +9,10 @@ import { functionBody, functionWarning } from './functions.ts';
 import { moveBody, movedInvocations } from './moves.ts';
 import { keyBody } from './keys.ts';
 import { indexBody } from './queries.ts';
+import { route } from './route.ts';
 import { declarationWarning } from './settings.ts';
 import { triggerBody } from './triggers.ts';
+import { restoreBody } from './versions.ts';
 
 const DEFINITIONS_MAX = 2_000;
 const KEYS_MAX = 50_000;
@@ -37,7 +39,7 @@ export const conflictChoices = ['keep', 'replace', 'copy'] as const;
 export type ConflictChoice = (typeof conflictChoices)[number];
 
 /** The bundle of one DAG has `dag`, `arguments`, and its sub-DAGs in `dags`. That of a space has no `dag`. */
-export const bundle = z.strictObject({
+const bundle = z.strictObject({
   stormglass: z.literal(2),
   functions: bundledFunctions.optional(),
   dag: bundledDag.optional(),
@@ -87,7 +89,7 @@ export type BundleBody = z.input<typeof bundleBody>;
 const names = z.array(z.string());
 
 /** An optional field is absent where it has nothing to tell. */
-export const bundleImported = z.object({
+const bundleImported = z.object({
   created: names,
   updated: names,
   unchanged: names,
@@ -161,3 +163,14 @@ export const bundleImported = z.object({
   moves: z.array(movedInvocations.extend({ dag: name })).optional(),
 });
 export type BundleImported = z.infer<typeof bundleImported>;
+
+export const getBundleRoute = route('GET', '/bundle', bundle);
+export const importBundleRoute = route('POST', '/bundles', bundleImported, bundleBody);
+export const rollBackRoute = route('POST', '/bundles/rollback', bundleImported);
+export const getDagBundleRoute = route('GET', '/dags/{name}/bundle', bundle);
+export const restorePublishRoute = route(
+  'POST',
+  '/dags/{name}/publishes/{id}/restore',
+  bundleImported,
+  restoreBody,
+);

@@ -2,6 +2,7 @@
  * The body of `/api/v1/cluster/history` (docs/operating/cluster.md). Times are ISO 8601.
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 export const clusterChange = z.object({
   at: z.string(),
@@ -38,7 +39,7 @@ const outage = z.object({
 });
 export type Outage = z.infer<typeof outage>;
 
-export const clusterHistory = z.object({
+const clusterHistory = z.object({
   /** Oldest first. */
   changes: z.array(clusterChange),
   /** Oldest first. */
@@ -47,3 +48,5 @@ export const clusterHistory = z.object({
   countsCutOff: z.boolean(),
 });
 export type ClusterHistory = z.infer<typeof clusterHistory>;
+
+export const getClusterHistoryRoute = route('GET', '/cluster/history', clusterHistory);

@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
 import { budgetStatus, fileStatus, workStatus } from './budgets.ts';
+import { route } from './route.ts';
 
 /** A call that has occupied its worker's thread for a while and is still running. */
 export const computingStatus = z.object({
@@ -214,7 +215,7 @@ export const cachedKey = z.object({
 });
 export type CachedKey = z.infer<typeof cachedKey>;
 
-export const cachedKeyList = z.object({
+const cachedKeyList = z.object({
   /** In the order of their names. */
   keys: z.array(cachedKey),
   /** The matching keys of all pages. */
@@ -223,16 +224,16 @@ export const cachedKeyList = z.object({
 });
 export type CachedKeyPage = z.infer<typeof cachedKeyList>;
 
-export const workerChanged = z.object({
+const workerChanged = z.object({
   id: z.string(),
   state: z.enum(['starting', 'draining', 'killed']),
 });
 export type WorkerChanged = z.infer<typeof workerChanged>;
 
-export const machineChanged = z.object({ id: z.string(), state: z.enum(['draining', 'killed']) });
+const machineChanged = z.object({ id: z.string(), state: z.enum(['draining', 'killed']) });
 export type MachineChanged = z.infer<typeof machineChanged>;
 
-export const compaction = z.object({
+const compaction = z.object({
   /** The generation that it has begun. */
   generation: z.number(),
   /** How long runs and writes of keys were held. */
@@ -240,11 +241,26 @@ export const compaction = z.object({
 });
 export type Compaction = z.infer<typeof compaction>;
 
-export const droppedRecords = z.object({ dropped: z.array(z.string()) });
+const droppedRecords = z.object({ dropped: z.array(z.string()) });
 export type DroppedRecords = z.infer<typeof droppedRecords>;
 
 /** The body of `/readyz`. */
-export const readiness = clusterStatus
+const readiness = clusterStatus
   .pick({ conditions: true, damagedRecords: true })
   .extend({ status: z.enum(['ok', 'degraded']) });
 export type Readiness = z.infer<typeof readiness>;
+
+const alive = z.object({ status: z.literal('ok') });
+
+export const takeBackupRoute = route('POST', '/backups');
+export const getClusterRoute = route('GET', '/cluster', clusterStatus);
+export const compactClusterRoute = route('POST', '/cluster/compactions', compaction);
+export const dropDamagedRecordsRoute = route('DELETE', '/cluster/damaged-records', droppedRecords);
+export const stopMachineRoute = route('DELETE', '/cluster/machines/{id}', machineChanged);
+export const addWorkerRoute = route('POST', '/cluster/workers', workerChanged);
+export const drainWorkerRoute = route('DELETE', '/cluster/workers/{id}', workerChanged);
+export const listCachedKeysRoute = route('GET', '/cluster/workers/{id}/cache', cachedKeyList);
+export const killWorkerRoute = route('POST', '/cluster/workers/{id}/kill', workerChanged);
+export const getHealthRoute = { method: 'GET', path: '/healthz', answer: alive } as const;
+export const getMetricsRoute = { method: 'GET', path: '/metrics' } as const;
+export const getReadinessRoute = { method: 'GET', path: '/readyz', answer: readiness } as const;

@@ -11,6 +11,7 @@ import {
   NOTES_MAX,
 } from '@stormglass/core';
 import { dagEdge, dagEdgesBody, dagNode, dagNodesBody, runTimeoutMs } from './dag-parts.ts';
+import { route } from './route.ts';
 import { dagSettings, shownDagSettings } from './settings.ts';
 
 function hasNotesWithinLimits(layout: object): boolean {
@@ -62,7 +63,7 @@ export const dagDetail = z.object({
 export type DagDetail = z.infer<typeof dagDetail>;
 
 /** The answer to a PUT. */
-export const savedDag = dagDetail.extend({
+const savedDag = dagDetail.extend({
   /** A line for each place where the DAG may not do what was drawn (docs/guides/flows.md#warnings). */
   warning: z.string().optional(),
 });
@@ -80,3 +81,9 @@ export const dagWarning = z.object({
 export type DagWarning = z.infer<typeof dagWarning>;
 
 export const dagList = z.object({ dags: z.array(dagDetail) });
+
+export const listDagsRoute = route('GET', '/dags', dagList);
+export const getDagRoute = route('GET', '/dags/{name}', dagDetail);
+export const putDagRoute = route('PUT', '/dags/{name}', savedDag, dagBody);
+export const deleteDagRoute = route('DELETE', '/dags/{name}');
+export const getDagVersionRoute = route('GET', '/dags/{name}/versions/{version}', dagDetail);

@@ -4,6 +4,7 @@
 import { deliveries } from '@stormglass/core';
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
+import { route } from './route.ts';
 
 const writeEffect = z.object({
   key: z.string(),
@@ -126,3 +127,5 @@ export const isRiskyToRepeat = ({
 /** Whether a person has to confirm a retry. An unknown request counts as a risky one. */
 export const retryAsksFirst = ({ requests, unknown }: InvocationEffects): boolean =>
   unknown.requests !== undefined || requests.some(isRiskyToRepeat);
+
+export const getEffectsRoute = route('GET', '/invocations/{id}/effects', invocationEffects);

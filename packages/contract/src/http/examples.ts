@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { allLevels } from '@stormglass/core';
 import { dagDetail } from './dags.ts';
+import { route } from './route.ts';
 
 export const example = z.object({
   id: z.string(),
@@ -25,14 +26,14 @@ export const example = z.object({
 });
 export type Example = z.infer<typeof example>;
 
-export const exampleList = z.object({ examples: z.array(example) });
+const exampleList = z.object({ examples: z.array(example) });
 
-export const exampleInstallBody = z.object({
+const exampleInstallBody = z.object({
   /** Overwrites the example's input keys even if they were changed. */
   restoreKeys: z.boolean().optional(),
 });
 
-export const exampleInstalled = z.object({
+const exampleInstalled = z.object({
   /** The example's DAG, or a copy if the user has changed that DAG or one of its functions. */
   dag: z.string(),
   /** Stands before all keys of the example, because the user had keys like them. */
@@ -41,3 +42,11 @@ export const exampleInstalled = z.object({
   changedKeys: z.array(z.string()).optional(),
 });
 export type ExampleInstalled = z.infer<typeof exampleInstalled>;
+
+export const listExamplesRoute = route('GET', '/examples', exampleList);
+export const installExampleRoute = route(
+  'POST',
+  '/examples/{id}/install',
+  exampleInstalled,
+  exampleInstallBody,
+);

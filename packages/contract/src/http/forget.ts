@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { isKey, KEY_LENGTH_MAX } from '@stormglass/core';
+import { route } from './route.ts';
 
 const NAMES_MAX = 10_000;
 
@@ -13,7 +14,7 @@ const keyText = (empty: string) =>
     .max(KEY_LENGTH_MAX)
     .refine((text) => text === '' || isKey(text), 'expected well-formed text');
 
-export const forgetBody = z
+const forgetBody = z
   .strictObject({
     keys: z.array(keyText('expected a key')).max(NAMES_MAX).optional(),
     prefixes: z
@@ -43,7 +44,7 @@ const runCount = z.object({
   count: z.number(),
 });
 
-export const forgotten = z.object({
+const forgotten = z.object({
   /** The keys that had a value or a past. */
   keys: z.number(),
   invocations: z.number(),
@@ -63,3 +64,5 @@ export const forgotten = z.object({
   warnings: z.array(z.string()).optional(),
 });
 export type Forgotten = z.infer<typeof forgotten>;
+
+export const forgetKeysRoute = route('POST', '/forget', forgotten, forgetBody);

@@ -2,6 +2,7 @@
  * The answer of `GET /api/v1/usage/functions` (docs/operating/monitoring.md).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 const functionUsageRow = z.object({
   name: z.string(),
@@ -20,7 +21,7 @@ const functionUsageRow = z.object({
 });
 export type FunctionUsageRow = z.infer<typeof functionUsageRow>;
 
-export const functionUsage = z.object({
+const functionUsage = z.object({
   since: z
     .string()
     .describe('When the counting began. In a cluster, each machine counts from its own start.'),
@@ -33,3 +34,5 @@ export const functionUsage = z.object({
     .describe('The machines that did not answer. Their calls are missing.'),
 });
 export type FunctionUsage = z.infer<typeof functionUsage>;
+
+export const getFunctionUsageRoute = route('GET', '/usage/functions', functionUsage);

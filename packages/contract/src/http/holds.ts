@@ -2,9 +2,10 @@
  * Bodies of `/api/v1/holds` (docs/operating/holds.md).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 /** Has one of `all`, `dag` and `function`. */
-export const holdDetail = z.object({
+const holdDetail = z.object({
   all: z.boolean().optional(),
   dag: z.string().optional(),
   function: z.string().optional(),
@@ -24,4 +25,12 @@ export const holdDetail = z.object({
 });
 export type HoldDetail = z.infer<typeof holdDetail>;
 
-export const holdList = z.object({ holds: z.array(holdDetail) });
+const holdList = z.object({ holds: z.array(holdDetail) });
+
+export const listHoldsRoute = route('GET', '/holds', holdList);
+export const holdAllRoute = route('PUT', '/holds/all', holdDetail);
+export const unholdAllRoute = route('DELETE', '/holds/all');
+export const holdDagRoute = route('PUT', '/holds/dags/{name}', holdDetail);
+export const unholdDagRoute = route('DELETE', '/holds/dags/{name}');
+export const holdFunctionRoute = route('PUT', '/holds/functions/{name}', holdDetail);
+export const unholdFunctionRoute = route('DELETE', '/holds/functions/{name}');

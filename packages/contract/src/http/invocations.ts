@@ -12,6 +12,7 @@ import { type DagBody, dagBody, dagDetail } from './dags.ts';
 import { functionDetail } from './functions.ts';
 import { problem } from './problem.ts';
 import { mockResponse } from './recorded-response.ts';
+import { route } from './route.ts';
 import { heldBy } from './run-limits.ts';
 import { onMismatch } from './settings.ts';
 
@@ -91,7 +92,7 @@ export type DagInvocationBody = Omit<z.input<typeof dagInvocationBody>, 'draft'>
   draft?: Draft | undefined;
 };
 
-export const concurrentInvocationsBody = dagInvocationBody
+const concurrentInvocationsBody = dagInvocationBody
   .omit({ rerun: true, hold: true })
   .extend({ count: z.number().int().min(2).max(CONCURRENT_RUNS_MAX).default(2) });
 export type ConcurrentInvocationsBody = Omit<DagInvocationBody, 'rerun' | 'hold'> & {
@@ -99,13 +100,13 @@ export type ConcurrentInvocationsBody = Omit<DagInvocationBody, 'rerun' | 'hold'
 };
 
 /** `refused` tells why fewer runs than `count` have started. */
-export const concurrentInvocations = z.object({
+const concurrentInvocations = z.object({
   invocations: z.array(z.string()),
   refused: problem.optional(),
 });
 
 /** Parameter → value. */
-export const functionInvocationBody = z.strictObject({
+const functionInvocationBody = z.strictObject({
   arguments: z.record(z.string(), z.unknown()).default({}),
   /** Parameter → the key whose value it gets. */
   references: z.record(z.string(), z.string()).optional(),
@@ -136,9 +137,9 @@ export type InvocationResult = z.infer<typeof invocationResult>;
 export const invocationAccepted = z.object({ invocation: z.string() });
 
 /** `node` is the path of a wait, and `value` becomes its result; by default `null`. */
-export const resumeBody = z.strictObject({ node: z.string(), value: z.unknown().optional() });
+const resumeBody = z.strictObject({ node: z.string(), value: z.unknown().optional() });
 
-export const namedResumeBody = resumeBody.extend({
+const namedResumeBody = resumeBody.extend({
   name: z
     .union([z.string(), z.number()])
     .refine(
@@ -356,7 +357,7 @@ export const cancellationBody = z
   );
 export type CancellationBody = z.input<typeof cancellationBody>;
 
-export const cancelledInvocations = z.object({ cancelled: z.array(z.string()) });
+const cancelledInvocations = z.object({ cancelled: z.array(z.string()) });
 
 export const historyStatus = z.object({
   /** Runs on disk. */
@@ -407,7 +408,7 @@ const heldBefore = z.object({
 });
 export type HeldBefore = z.infer<typeof heldBefore>;
 
-export const invocationList = z.object({
+const invocationList = z.object({
   history: historyStatus.optional(),
   invocations: z.array(invocationStatus),
   /** With `?with=total`: the matching runs of this page and of all that follow it. */
@@ -423,7 +424,7 @@ const latestInvocation = invocationStatus
 export type LatestInvocation = z.infer<typeof latestInvocation>;
 
 /** The newest invocation of each DAG that has one. */
-export const latestInvocations = z.object({
+const latestInvocations = z.object({
   history: historyStatus,
   invocations: z.array(latestInvocation),
 });
@@ -468,3 +469,53 @@ export const invocationTrace = traceHead.extend({
   missing: z.string().optional(),
 });
 export type InvocationTrace = z.infer<typeof invocationTrace>;
+
+export const invokeConcurrentlyRoute = route(
+  'POST',
+  '/dags/{name}/concurrent-invocations',
+  concurrentInvocations,
+  concurrentInvocationsBody,
+);
+export const invokeDagRoute = route(
+  'POST',
+  '/dags/{name}/invocations',
+  invocationResult,
+  dagInvocationBody,
+);
+export const resumeNamedRoute = route(
+  'POST',
+  '/dags/{name}/resume',
+  invocationAccepted,
+  namedResumeBody,
+);
+export const invokeFunctionRoute = route(
+  'POST',
+  '/functions/{name}/invocations',
+  invocationResult,
+  functionInvocationBody,
+);
+export const listInvocationsRoute = route('GET', '/invocations', invocationList);
+export const cancelInvocationsRoute = route(
+  'POST',
+  '/invocations/cancel',
+  cancelledInvocations,
+  cancellationBody,
+);
+export const listRunsOfGroupRoute = route('GET', '/invocations/groups/{group}', invocationList);
+export const listLatestInvocationsRoute = route('GET', '/invocations/latest', latestInvocations);
+export const getInvocationRoute = route('GET', '/invocations/{id}', invocationStatus);
+export const changeInvocationRoute = route(
+  'PATCH',
+  '/invocations/{id}',
+  invocationStatus,
+  invocationPatch,
+);
+export const cancelInvocationRoute = route('DELETE', '/invocations/{id}', invocationStatus);
+export const getProgramRoute = route('GET', '/invocations/{id}/program', invocationProgram);
+export const resumeInvocationRoute = route(
+  'POST',
+  '/invocations/{id}/resume',
+  invocationAccepted,
+  resumeBody,
+);
+export const getTraceRoute = route('GET', '/invocations/{id}/trace', invocationTrace);

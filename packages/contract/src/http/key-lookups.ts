@@ -4,6 +4,7 @@
 import * as z from 'zod';
 import { capsuleKinds, isKey, KEY_LENGTH_MAX } from '@stormglass/core';
 import { versionVector } from '../values/version-vector.ts';
+import { route } from './route.ts';
 
 export const KEY_LOOKUPS_MAX = 1_000;
 
@@ -14,7 +15,7 @@ const keyLookup = z.strictObject({
 });
 export type KeyLookup = z.infer<typeof keyLookup>;
 
-export const keyLookupsBody = z.strictObject({ keys: z.array(keyLookup).max(KEY_LOOKUPS_MAX) });
+const keyLookupsBody = z.strictObject({ keys: z.array(keyLookup).max(KEY_LOOKUPS_MAX) });
 
 const keyState = z.object({
   key: z.string(),
@@ -39,3 +40,5 @@ export type KeyState = z.infer<typeof keyState>;
 
 /** Absent keys are left out, and so are versions that the server no longer has. */
 export const keyStates = z.object({ states: z.array(keyState) });
+
+export const lookUpKeysRoute = route('POST', '/key-lookups', keyStates, keyLookupsBody);

@@ -3,8 +3,9 @@
  */
 import * as z from 'zod';
 import { versionVector } from '../values/version-vector.ts';
+import { route } from './route.ts';
 
-export const keyReplicasBody = z.strictObject({
+const keyReplicasBody = z.strictObject({
   /** The owner included; at most the number of storage nodes. */
   count: z.number().int().min(1),
 });
@@ -30,3 +31,12 @@ export const keyReplicas = z.object({
   replicas: z.array(keyReplica),
 });
 export type KeyReplicas = z.infer<typeof keyReplicas>;
+
+export const getKeyReplicasRoute = route('GET', '/key-replicas/{key...}', keyReplicas);
+export const putKeyReplicasRoute = route(
+  'PUT',
+  '/key-replicas/{key...}',
+  keyReplicas,
+  keyReplicasBody,
+);
+export const deleteKeyReplicasRoute = route('DELETE', '/key-replicas/{key...}', keyReplicas);

@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { siblingPreview } from '../events/value-preview.ts';
 import { expiresAt } from '../values/expiry.ts';
 import { versionVector, versionVectors } from '../values/version-vector.ts';
+import { route } from './route.ts';
 
 export const keyBody = z.strictObject({
   value: z.unknown(),
@@ -39,7 +40,7 @@ export const keyDetail = z.object({
 });
 export type KeyDetail = z.infer<typeof keyDetail>;
 
-export const keyWritten = z.object({
+const keyWritten = z.object({
   key: z.string(),
   version: versionVector,
   etag: z.string().optional(),
@@ -67,7 +68,7 @@ export type KeyPage = z.infer<typeof keyList>;
 /** A count of versions stops here. */
 export const COUNTED_VERSIONS_MAX = 100;
 
-export const keySummariesBody = z.strictObject({
+const keySummariesBody = z.strictObject({
   keys: z.array(z.string().max(KEY_LENGTH_MAX).refine(isKey, 'expected a key')).max(100),
 });
 
@@ -80,9 +81,9 @@ const keySummary = keyList.shape.keys.element.extend({
 export type KeySummary = z.infer<typeof keySummary>;
 
 /** In the order of the request, without the keys that are absent. */
-export const keySummaries = z.object({ keys: z.array(keySummary) });
+const keySummaries = z.object({ keys: z.array(keySummary) });
 
-export const keyPrefixes = z.object({
+const keyPrefixes = z.object({
   /** In order, each up to the first `:` or `/` of its keys. Only a small one has the number of its `keys`. */
   prefixes: z.array(z.object({ prefix: z.string(), keys: z.number().optional() })),
   /** The keys that have neither. */
@@ -166,7 +167,7 @@ const keyVersion = z.object({
 });
 export type KeyVersion = z.infer<typeof keyVersion>;
 
-export const keyHistory = z.object({
+const keyHistory = z.object({
   key: z.string(),
   /** Newest first. */
   versions: z.array(keyVersion),
@@ -183,3 +184,11 @@ export const keyHistory = z.object({
   cursor: z.string().optional(),
 });
 export type KeyHistory = z.infer<typeof keyHistory>;
+
+export const listKeyPrefixesRoute = route('GET', '/key-prefixes', keyPrefixes);
+export const summarizeKeysRoute = route('POST', '/key-summaries', keySummaries, keySummariesBody);
+export const listKeysRoute = route('GET', '/keys', keyList);
+export const getKeyRoute = route('GET', '/keys/{key...}', keyDetail);
+export const putKeyRoute = route('PUT', '/keys/{key...}', keyWritten, keyBody);
+export const deleteKeyRoute = route('DELETE', '/keys/{key...}', keyWritten);
+export const getKeyHistoryRoute = route('GET', '/keys/{key...}/history', keyHistory);

@@ -2,6 +2,7 @@
  * Moving waiting runs to the newest versions (docs/guides/changing-a-service.md).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 export const moveBody = z
   .strictObject({
@@ -25,3 +26,5 @@ export const movedInvocations = z.object({
   unfit: z.array(z.object({ id: z.string(), detail: z.string() })),
 });
 export type MovedInvocations = z.infer<typeof movedInvocations>;
+
+export const moveInvocationsRoute = route('POST', '/invocations/move', movedInvocations, moveBody);

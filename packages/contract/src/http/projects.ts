@@ -2,6 +2,7 @@
  * The body of `GET /api/v1/projects` (docs/guides/deploying.md#projects).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 const names = z.array(z.string());
 
@@ -15,4 +16,6 @@ const projectDetail = z.object({
 });
 export type ProjectDetail = z.infer<typeof projectDetail>;
 
-export const projectList = z.object({ projects: z.array(projectDetail) });
+const projectList = z.object({ projects: z.array(projectDetail) });
+
+export const listProjectsRoute = route('GET', '/projects', projectList);

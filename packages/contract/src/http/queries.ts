@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { isPrefix, KEY_LENGTH_MAX, KEY_PAGE_SIZE_MAX, findFieldsError } from '@stormglass/core';
+import { route } from './route.ts';
 import { declarationWarning } from './settings.ts';
 
 const prefix = z.string().max(KEY_LENGTH_MAX).refine(isPrefix, 'expected well-formed text');
@@ -23,7 +24,7 @@ export const indexBody = z.strictObject({
 });
 export type IndexBody = z.input<typeof indexBody>;
 
-export const indexDetail = z.object({
+const indexDetail = z.object({
   name: z.string(),
   prefix: z.string(),
   fields: z.array(z.string()),
@@ -35,7 +36,7 @@ export const indexDetail = z.object({
 });
 export type IndexDetail = z.infer<typeof indexDetail>;
 
-export const indexList = z.object({ indexes: z.array(indexDetail) });
+const indexList = z.object({ indexes: z.array(indexDetail) });
 
 const bound = z.union([z.string(), z.number()]).optional();
 
@@ -52,7 +53,7 @@ const queryWhere = z.record(
 );
 
 /** It names `index` or `prefix`. An option that is `null` counts as absent. */
-export const countBody = z.strictObject({
+const countBody = z.strictObject({
   index: z.string().nullish(),
   prefix: prefix.nullish(),
   where: queryWhere.nullish(),
@@ -61,7 +62,7 @@ export const countBody = z.strictObject({
 });
 export type CountBody = z.input<typeof countBody>;
 
-export const queryBody = countBody.extend({
+const queryBody = countBody.extend({
   order: z.enum(['asc', 'desc']).nullish(),
   /** 100 by default. */
   limit: z.int().min(1).max(KEY_PAGE_SIZE_MAX).nullish(),
@@ -70,7 +71,7 @@ export const queryBody = countBody.extend({
 });
 export type QueryBody = z.input<typeof queryBody>;
 
-export const queryPage = z.object({
+const queryPage = z.object({
   rows: z.array(
     z.object({ key: z.string(), value: z.unknown(), expiresAt: z.string().optional() }),
   ),
@@ -79,4 +80,11 @@ export const queryPage = z.object({
 });
 export type QueryPage = z.infer<typeof queryPage>;
 
-export const queryCount = z.object({ count: z.number() });
+const queryCount = z.object({ count: z.number() });
+
+export const countKeysRoute = route('POST', '/count', queryCount, countBody);
+export const listIndexesRoute = route('GET', '/indexes', indexList);
+export const getIndexRoute = route('GET', '/indexes/{name}', indexDetail);
+export const putIndexRoute = route('PUT', '/indexes/{name}', indexDetail, indexBody);
+export const deleteIndexRoute = route('DELETE', '/indexes/{name}');
+export const queryKeysRoute = route('POST', '/query', queryPage, queryBody);

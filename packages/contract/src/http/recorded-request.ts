@@ -2,6 +2,7 @@
  * The request of a function's `fetch`, as the history keeps it.
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 /** The value of a secret reads `[secret NAME]`, and any other credential `[masked]`. */
 export const recordedRequest = z.object({
@@ -20,3 +21,9 @@ export const recordedRequest = z.object({
   isNotKept: z.boolean().optional(),
 });
 export type RecordedRequest = z.infer<typeof recordedRequest>;
+
+export const getRecordedRequestRoute = route(
+  'GET',
+  '/invocations/{id}/requests/{request}',
+  recordedRequest,
+);

@@ -2,6 +2,7 @@
  * The outcome of a function's `fetch`, as the history keeps it, or as a person makes it up.
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 /** It has `status` or `error`. The values of secrets are replaced by their placeholders. */
 export const recordedResponse = z.object({
@@ -33,3 +34,9 @@ export const mockResponse = recordedResponse.extend({
   body: z.unknown().optional(),
 });
 export type MockResponse = z.infer<typeof mockResponse>;
+
+export const getRecordedResponseRoute = route(
+  'GET',
+  '/invocations/{id}/responses/{request}',
+  recordedResponse,
+);

@@ -2,6 +2,7 @@
  * The runs that somebody has to settle, grouped by cause (docs/studio/debugging.md#to-do).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 const runGroup = z.object({
   /** The same for all runs of one DAG or function, node and cause, even after a rename or a restart. */
@@ -49,3 +50,5 @@ export type RunGroupList = z.infer<typeof runGroupList>;
 
 /** The path of a call as its group has it: `all[2]/pay` becomes `all/pay`. */
 export const groupNodeOf = (path: string): string => path.replaceAll(/\[\d+\]/gu, '');
+
+export const listRunGroupsRoute = route('GET', '/invocations/groups', runGroupList);

@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { MACHINES_MAX } from '@stormglass/core';
+import { route } from './route.ts';
 
 const limitMs = z.number().positive().max(600_000);
 
@@ -29,7 +30,7 @@ export const shownObjective = z.object({
 const machines = z.number().int().min(1).max(MACHINES_MAX);
 
 /** A field that is left out keeps its value. `objective: null` removes the cluster's objective. */
-export const scalingSettingsBody = z.strictObject({
+const scalingSettingsBody = z.strictObject({
   objective: objective.nullable().optional(),
   machinesMin: machines.optional(),
   machinesMax: machines.optional(),
@@ -107,8 +108,12 @@ export const scalingDecision = z.discriminatedUnion('type', [
 export type ScalingDecision = z.infer<typeof scalingDecision>;
 
 /** The last hours that the cluster has seen, oldest first. */
-export const scalingHistory = z.object({
+const scalingHistory = z.object({
   samples: z.array(scalingSample),
   decisions: z.array(scalingDecision),
 });
 export type ScalingHistory = z.infer<typeof scalingHistory>;
+
+export const getScalingRoute = route('GET', '/cluster/scaling', scalingStatus);
+export const putScalingRoute = route('PUT', '/cluster/scaling', scalingStatus, scalingSettingsBody);
+export const getScalingHistoryRoute = route('GET', '/cluster/scaling/history', scalingHistory);

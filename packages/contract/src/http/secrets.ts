@@ -2,6 +2,7 @@
  * Bodies of `/api/v1/outbound-hosts` and `/api/v1/secrets` (docs/guides/fetch.md).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 const HOSTS_MAX = 1_000;
 const VALUE_LENGTH_MAX = 8_192;
@@ -13,7 +14,7 @@ const hosts = z
     'Such as `api.pay.example`, `*.chat.example`, `127.0.0.1:8080`. Without a port: 80 and 443.',
   );
 
-export const outboundHostsBody = z.strictObject({
+const outboundHostsBody = z.strictObject({
   hosts,
   harmless: hosts
     .optional()
@@ -22,13 +23,13 @@ export const outboundHostsBody = z.strictObject({
         'current list is kept.',
     ),
 });
-export const outboundHostList = z.object({
+const outboundHostList = z.object({
   hosts: z.array(z.string()),
   harmless: z.array(z.string()).optional(),
 });
 export type OutboundHostList = z.infer<typeof outboundHostList>;
 
-export const secretBody = z.strictObject({
+const secretBody = z.strictObject({
   value: z.string().min(1).max(VALUE_LENGTH_MAX),
   /** The hosts that may get the value. A secret that is only for `cloud.hmac` has none. */
   hosts,
@@ -38,7 +39,7 @@ export const secretBody = z.strictObject({
 export type SecretBody = z.input<typeof secretBody>;
 
 /** No answer has the value. */
-export const secretDetail = z.object({
+const secretDetail = z.object({
   name: z.string(),
   hosts: z.array(z.string()),
   /** Present only if true. */
@@ -46,4 +47,16 @@ export const secretDetail = z.object({
 });
 export type SecretDetail = z.infer<typeof secretDetail>;
 
-export const secretList = z.object({ secrets: z.array(secretDetail) });
+const secretList = z.object({ secrets: z.array(secretDetail) });
+
+export const getOutboundHostsRoute = route('GET', '/outbound-hosts', outboundHostList);
+export const putOutboundHostsRoute = route(
+  'PUT',
+  '/outbound-hosts',
+  outboundHostList,
+  outboundHostsBody,
+);
+export const listSecretsRoute = route('GET', '/secrets', secretList);
+export const getSecretRoute = route('GET', '/secrets/{name}', secretDetail);
+export const putSecretRoute = route('PUT', '/secrets/{name}', secretDetail, secretBody);
+export const deleteSecretRoute = route('DELETE', '/secrets/{name}');

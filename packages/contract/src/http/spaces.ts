@@ -2,15 +2,16 @@
  * Bodies of `/api/v1/spaces` (docs/operating/spaces.md).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
-export const spaceBody = z.strictObject({
+const spaceBody = z.strictObject({
   title: z.string().trim().min(1).max(100).optional(),
   /** The ids of the people who work in the space. Replaces the list. */
   people: z.array(z.string().max(100)).max(1_000).optional(),
 });
 export type SpaceBody = z.input<typeof spaceBody>;
 
-export const spaceDetail = z.object({
+const spaceDetail = z.object({
   space: z.string(),
   title: z.string(),
   people: z.array(z.string()),
@@ -28,13 +29,13 @@ export const spaceDetail = z.object({
 });
 export type SpaceDetail = z.infer<typeof spaceDetail>;
 
-export const spaceList = z.array(spaceDetail);
+const spaceList = z.array(spaceDetail);
 
 /** The people who could work in a space beside its holder. */
-export const candidateList = z.array(z.object({ id: z.string(), name: z.string() }));
+const candidateList = z.array(z.object({ id: z.string(), name: z.string() }));
 export type CandidateList = z.infer<typeof candidateList>;
 
-export const copyBody = z.strictObject({
+const copyBody = z.strictObject({
   from: z.union(
     [
       z.strictObject({ space: z.string(), dag: z.string() }),
@@ -49,7 +50,7 @@ export const copyBody = z.strictObject({
 });
 export type CopyBody = z.input<typeof copyBody>;
 
-export const copyMade = z.object({
+const copyMade = z.object({
   dag: z.string(),
   functions: z.array(z.string()),
   /** Absent if the DAG has none. */
@@ -63,3 +64,10 @@ export const copyMade = z.object({
   arguments: z.record(z.string(), z.record(z.string(), z.unknown())).optional(),
 });
 export type CopyMade = z.infer<typeof copyMade>;
+
+export const takeCopyRoute = route('POST', '/copies', copyMade, copyBody);
+export const listSpacesRoute = route('GET', '/spaces', spaceList);
+export const getSpaceRoute = route('GET', '/spaces/{space}', spaceDetail);
+export const putSpaceRoute = route('PUT', '/spaces/{space}', spaceDetail, spaceBody);
+export const deleteSpaceRoute = route('DELETE', '/spaces/{space}');
+export const listCandidatesRoute = route('GET', '/spaces/{space}/candidates', candidateList);

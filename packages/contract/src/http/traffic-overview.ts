@@ -3,6 +3,7 @@
  * traffic.
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 const counts = {
   /** For a function, the invocations of it alone. */
@@ -60,7 +61,7 @@ const trafficRow = z.object({
 });
 export type TrafficRow = z.infer<typeof trafficRow>;
 
-export const trafficOverview = z.object({
+const trafficOverview = z.object({
   seconds: z.number(),
   intervalSeconds: z.number(),
   /** The start of the first interval (ISO 8601). */
@@ -75,3 +76,5 @@ export const trafficOverview = z.object({
   silentMachines: z.array(z.string()).optional(),
 });
 export type TrafficOverview = z.infer<typeof trafficOverview>;
+
+export const getTrafficRoute = route('GET', '/traffic', trafficOverview);

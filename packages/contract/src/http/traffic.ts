@@ -7,6 +7,7 @@ import * as z from 'zod';
 import { allLevels, tagOfText } from '@stormglass/core';
 import { counterShare, siblingPreview } from '../events/value-preview.ts';
 import { versionVector } from '../values/version-vector.ts';
+import { route } from './route.ts';
 
 export const TRAFFIC_SECONDS_DEFAULT = 60;
 export const TRAFFIC_SECONDS_MAX = 1_800;
@@ -297,3 +298,6 @@ export const dagTraffic = z.object({
   silentWorkers: z.array(z.string()).optional(),
 });
 export type DagTraffic = z.infer<typeof dagTraffic>;
+
+export const getDagTrafficRoute = route('GET', '/dags/{name}/traffic', dagTraffic);
+export const getFunctionTrafficRoute = route('GET', '/functions/{name}/traffic', dagTraffic);

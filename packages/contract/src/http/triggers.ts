@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { allLevels, changeCauses, KEY_LENGTH_MAX } from '@stormglass/core';
+import { route } from './route.ts';
 import { declarationWarning, shownTriggerSettings, triggerSettings } from './settings.ts';
 
 export const triggerMethods = [
@@ -157,4 +158,9 @@ export const triggerDetail = z.object({
 });
 export type TriggerDetail = z.infer<typeof triggerDetail>;
 
-export const triggerList = z.object({ triggers: z.array(triggerDetail) });
+const triggerList = z.object({ triggers: z.array(triggerDetail) });
+
+export const listTriggersRoute = route('GET', '/triggers', triggerList);
+export const getTriggerRoute = route('GET', '/triggers/{name}', triggerDetail);
+export const putTriggerRoute = route('PUT', '/triggers/{name}', triggerDetail, triggerBody);
+export const deleteTriggerRoute = route('DELETE', '/triggers/{name}');

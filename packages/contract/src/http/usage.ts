@@ -2,11 +2,12 @@
  * The keys and bytes below a prefix (docs/reference/http.md#usage).
  */
 import * as z from 'zod';
+import { route } from './route.ts';
 
 /** `bytes` is the sum of the sizes that the list of keys shows. */
 const amounts = { keys: z.number(), bytes: z.number() };
 
-export const keyUsage = z.object({
+const keyUsage = z.object({
   ...amounts,
   /** Each up to the next `:` or `/`, the largest first. A key without one is a group of its own. */
   groups: z.array(z.object({ prefix: z.string(), ...amounts })),
@@ -16,3 +17,5 @@ export const keyUsage = z.object({
   cursor: z.string().optional(),
 });
 export type KeyUsage = z.infer<typeof keyUsage>;
+
+export const getUsageRoute = route('GET', '/usage', keyUsage);

@@ -4,11 +4,12 @@
 import * as z from 'zod';
 import { dagDetail } from './dags.ts';
 import { functionDetail } from './functions.ts';
+import { route } from './route.ts';
 import { triggerDetail } from './triggers.ts';
 
-export const renameBody = z.strictObject({ name: z.string() });
+const renameBody = z.strictObject({ name: z.string() });
 
-export const versionList = z.object({
+const versionList = z.object({
   /** Newest first. Equal versions in a row are one entry. */
   versions: z.array(
     z.object({
@@ -32,7 +33,7 @@ export type VersionList = z.infer<typeof versionList>;
 /**
  * Each change of a DAG's drawing, of its functions or of its triggers. What was saved together is one entry.
  */
-export const publishList = versionList.extend({
+const publishList = versionList.extend({
   /** Newest first. `runs` counts all runs of the DAG's version. */
   versions: z.array(
     versionList.shape.versions.element.extend({
@@ -47,7 +48,7 @@ export const publishList = versionList.extend({
 export type PublishList = z.infer<typeof publishList>;
 
 /** A DAG with its functions and triggers, as a publish has left them. */
-export const publishDetail = z.object({
+const publishDetail = z.object({
   dag: dagDetail,
   functions: z.array(functionDetail),
   triggers: z.array(triggerDetail.omit({ etag: true })),
@@ -59,7 +60,7 @@ export const restoreBody = z.strictObject({
   newest: z.string().optional(),
 });
 
-export const deletedList = z.object({
+const deletedList = z.object({
   deleted: z.array(
     z.object({
       kind: z.enum(['dag', 'function']),
@@ -74,3 +75,11 @@ export const deletedList = z.object({
   cursor: z.string().optional(),
 });
 export type DeletedList = z.infer<typeof deletedList>;
+
+export const renameDagRoute = route('PATCH', '/dags/{name}', dagDetail, renameBody);
+export const listPublishesRoute = route('GET', '/dags/{name}/publishes', publishList);
+export const getPublishRoute = route('GET', '/dags/{name}/publishes/{id}', publishDetail);
+export const listDagVersionsRoute = route('GET', '/dags/{name}/versions', versionList);
+export const listDeletedRoute = route('GET', '/deleted', deletedList);
+export const renameFunctionRoute = route('PATCH', '/functions/{name}', functionDetail, renameBody);
+export const listFunctionVersionsRoute = route('GET', '/functions/{name}/versions', versionList);

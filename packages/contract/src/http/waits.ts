@@ -3,6 +3,7 @@
  */
 import * as z from 'zod';
 import { openWait } from '../values/open-wait.ts';
+import { route } from './route.ts';
 
 /** The nodes behind a wait, in the order in which they would run, provided that none fails. */
 const consequence = z.object({
@@ -52,10 +53,12 @@ const endedWait = z.object({
 });
 export type EndedWait = z.infer<typeof endedWait>;
 
-export const invocationWaits = z.object({
+const invocationWaits = z.object({
   /** The first hundred. */
   open: z.array(answerableWait),
   /** The last hundred of this run and the earlier ones of its family, as far as they are traced. */
   ended: z.array(endedWait),
 });
 export type InvocationWaits = z.infer<typeof invocationWaits>;
+
+export const getWaitsRoute = route('GET', '/invocations/{id}/waits', invocationWaits);

@@ -1,7 +1,7 @@
 /**
  * `/api/v1/api-keys`: the credentials for HTTP endpoints and Lambda Invoke.
  */
-import { apiKeyBody, apiKeyCreated, apiKeyList } from '@stormglass/contract';
+import { createApiKeyRoute, deleteApiKeyRoute, listApiKeysRoute } from '@stormglass/contract';
 import { mapInSlices } from '@stormglass/control';
 import { turns } from '@stormglass/node';
 import { answerResult, jsonWithList, NO_CONTENT, privateJson } from '../../http/answer.ts';
@@ -9,26 +9,18 @@ import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
-const path = '/api/v1/api-keys';
 
 export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly Endpoint[] => [
   bodyEndpoint({
-    method: 'POST',
+    ...createApiKeyRoute,
     tokenNeeds: 'deploy',
-    path,
     tag,
     summary: 'Create an API key',
     description:
       'The key gives access to the HTTP endpoints of its `triggers` and to its `functions` ' +
       'through Lambda Invoke, but not to this API. Creating the first key opens ' +
       '`ENDPOINTS_PORT`.',
-    body: apiKeyBody,
-    answers: {
-      201: {
-        description: 'The `secret` is returned only in this response.',
-        schema: apiKeyCreated,
-      },
-    },
+    answers: { 201: { description: 'The `secret` is returned only in this response.' } },
     problems: ['trigger-not-found', 'unknown-function', 'unavailable'],
     handle: async ({ headers }, body) =>
       answerResult(await apiKeys.create(body), ({ key, secret }) =>
@@ -36,12 +28,11 @@ export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly En
       ),
   }),
   endpoint({
-    method: 'GET',
+    ...listApiKeysRoute,
     tokenNeeds: 'read',
-    path,
     tag,
     summary: 'List the API keys',
-    answers: { 200: { description: 'Oldest first, without their secrets.', schema: apiKeyList } },
+    answers: { 200: { description: 'Oldest first, without their secrets.' } },
     problems: [],
     handle: async ({ headers }) => {
       const details = await mapInSlices(turns, apiKeys.all(), (key) =>
@@ -51,9 +42,8 @@ export const apiKeyRoutes = ({ apiKeys, endpoints }: ServerContext): readonly En
     },
   }),
   endpoint({
-    method: 'DELETE',
+    ...deleteApiKeyRoute,
     tokenNeeds: 'deploy',
-    path: `${path}/{id}`,
     tag,
     summary: 'Revoke an API key',
     answers: { 204: { description: 'No machine accepts the key any more.' } },

@@ -1,6 +1,7 @@
 /**
  * `/api/v1/backups`: a backup of the running server, which `stormglass backup` saves.
  */
+import { takeBackupRoute } from '@stormglass/contract';
 import { BACK_UP_THE_ENGINE } from '../../data/cluster-backups.ts';
 import { INSTANCE_HEADER } from '../../data/server-address.ts';
 import { refuseFailure } from '../../http/answer.ts';
@@ -10,8 +11,7 @@ import type { ServerContext } from './server-context.ts';
 
 export const backupRoute = ({ cluster: { folder, eras }, spaces }: ServerContext): Endpoint =>
   endpoint({
-    method: 'POST',
-    path: '/api/v1/backups',
+    ...takeBackupRoute,
     tag: 'Cluster',
     action: 'Taking a backup',
     summary: 'Take a backup of all data',

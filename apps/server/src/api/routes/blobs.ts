@@ -4,9 +4,9 @@
 import { Readable } from 'node:stream';
 import {
   BLOB_BYTES_MAX,
-  blobLookupsBody,
-  blobReceived,
-  missingBlobs,
+  getBlobRoute,
+  lookUpBlobsRoute,
+  putBlobRoute,
   sha256,
 } from '@stormglass/contract';
 import { fail, type Failure, type Result, succeed } from '@stormglass/core';
@@ -25,7 +25,6 @@ import { statusOfCluster } from '../../adapters/cluster/joint-status.ts';
 import type { Cluster } from '../../adapters/cluster/cluster.ts';
 
 const tag = 'Functions';
-const path = '/api/v1/blobs/{sha256}';
 const problems = ['unsupported-language', 'unavailable'] as const;
 
 const count = z.string().regex(/^\d{1,15}$/u, 'expected a number of bytes');
@@ -86,9 +85,8 @@ async function receive(blobs: Blobs, part: BlobPart, body: Readable): Promise<Re
 
 const putBlob = (context: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'PUT',
+    ...putBlobRoute,
     tokenNeeds: 'deploy',
-    path,
     tag,
     summary: 'Store a file of up to 1 GB under its SHA-256',
     description:
@@ -97,7 +95,7 @@ const putBlob = (context: ServerContext): Endpoint =>
       '`offset` and `bytes`, and send the parts in order.',
     query: partQuery,
     takesBytes: true,
-    answers: { 200: { description: 'How much of the file has arrived.', schema: blobReceived } },
+    answers: { 200: { description: 'How much of the file has arrived.' } },
     problems: [
       ...problems,
       'body-too-large',
@@ -135,9 +133,8 @@ async function hasDamageElsewhere(main: Cluster): Promise<boolean> {
 
 const getBlob = (context: ServerContext): Endpoint =>
   endpoint({
-    method: 'GET',
+    ...getBlobRoute,
     tokenNeeds: 'read',
-    path,
     tag,
     summary: 'The bytes of a stored file',
     answers: { 200: { description: 'The file, as `application/octet-stream`.' } },
@@ -156,14 +153,12 @@ const getBlob = (context: ServerContext): Endpoint =>
 
 const lookUpBlobs = (context: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...lookUpBlobsRoute,
     tokenNeeds: 'deploy',
-    path: '/api/v1/blob-lookups',
     tag,
     summary: 'Find out which files have to be sent',
     description: 'Files that the server already has are kept for at least another hour.',
-    body: blobLookupsBody,
-    answers: { 200: { description: 'The hashes that the server lacks.', schema: missingBlobs } },
+    answers: { 200: { description: 'The hashes that the server lacks.' } },
     problems,
     handle: async (_input, { hashes }) => {
       const blobs = blobsOf(context);

@@ -2,12 +2,13 @@
  * Bundles: a DAG or the whole space as one document, and bringing one in.
  */
 import {
-  bundle,
-  bundleBody,
-  bundleImported,
   expiryFactsOf,
+  getBundleRoute,
+  getDagBundleRoute,
+  importBundleRoute,
+  listProjectsRoute,
   type Problem,
-  projectList,
+  rollBackRoute,
 } from '@stormglass/contract';
 import {
   bundledDag,
@@ -61,9 +62,8 @@ async function whole(fields: object): Promise<HttpAnswer> {
 
 const spaceBundleRoute = (context: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...getBundleRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/bundle',
     tag,
     summary: 'The functions, DAGs, triggers and indexes of the space, and the names of its secrets',
     description:
@@ -71,7 +71,7 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
       'read one after the other; only a backup is a consistent snapshot.',
     query: z.object({ data: flag }),
     hasFilters: true,
-    answers: { 200: { description: 'The bundle.', schema: bundle } },
+    answers: { 200: { description: 'The bundle.' } },
     problems: ['unavailable'],
     handle: async (_, { data }) => {
       const { catalog, triggers, secrets } = context;
@@ -94,12 +94,11 @@ const spaceBundleRoute = (context: ServerContext): Endpoint =>
 
 const dagBundleRoute = (context: ServerContext): Endpoint =>
   endpoint({
-    method: 'GET',
+    ...getDagBundleRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/dags/{name}/bundle',
     tag,
     summary: 'One DAG with everything that it runs, and the arguments of its newest run',
-    answers: { 200: { description: 'The bundle.', schema: bundle } },
+    answers: { 200: { description: 'The bundle.' } },
     problems: ['dag-not-found'],
     handle: async ({ param }) => {
       const found = await originalOfDag(context, param('name'), { withInvoked: true });
@@ -133,9 +132,8 @@ function withOwner(problem: Problem, body: unknown): Problem {
 
 function importRoute({ bundles }: ServerContext): Endpoint {
   const route = bodyEndpoint({
-    method: 'POST',
+    ...importBundleRoute,
     tokenNeeds: 'deploy',
-    path: '/api/v1/bundles',
     tag,
     summary: 'Import a bundle, all or nothing',
     description:
@@ -144,11 +142,10 @@ function importRoute({ bundles }: ServerContext): Endpoint {
       'problem names its `function`, `dag` or `trigger`. `dryRun` returns the result without ' +
       'changing anything. If a tag in `ifMatch` is not current, the answer is 412.',
     query: importQuery,
-    body: bundleBody,
     migrate: migrateBundle,
     valuePath: ['data', EACH_ITEM, 'value'],
     ignoredFields: ['arguments'],
-    answers: { 200: { description: 'What happened to each name.', schema: bundleImported } },
+    answers: { 200: { description: 'What happened to each name.' } },
     problems: [
       'names-taken',
       'name-taken',
@@ -196,9 +193,8 @@ function importRoute({ bundles }: ServerContext): Endpoint {
 
 const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'POST',
+    ...rollBackRoute,
     tokenNeeds: 'deploy',
-    path: '/api/v1/bundles/rollback',
     tag,
     summary: 'Roll back the last deploy, all or nothing',
     description:
@@ -215,7 +211,7 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
             'named no project.',
         ),
     }),
-    answers: { 200: { description: 'What happened to each name.', schema: bundleImported } },
+    answers: { 200: { description: 'What happened to each name.' } },
     problems: [
       'version-not-found',
       'index-building',
@@ -237,15 +233,14 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
 
 const projectsRoute = ({ bundles }: ServerContext): Endpoint =>
   endpoint({
-    method: 'GET',
+    ...listProjectsRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/projects',
     tag,
     summary: 'The projects that have deployed the functions, DAGs and triggers of the space',
     description:
       'Each project lists the names that it was the last to deploy. An `exclusive` project ' +
       'also lists the names that it shares with another project.',
-    answers: { 200: { description: 'Sorted by name.', schema: projectList } },
+    answers: { 200: { description: 'Sorted by name.' } },
     problems: ['unavailable'],
     handle: async () => json(200, { projects: await bundles.projects() }),
   });

@@ -1,7 +1,7 @@
 /**
  * `POST /api/v1/invocations/cancel`: cancels many runs in one step.
  */
-import { cancellationBody, cancelledInvocations } from '@stormglass/contract';
+import { cancelInvocationsRoute, cancellationBody } from '@stormglass/contract';
 import {
   hasRunEnded,
   isUnsettled,
@@ -91,9 +91,8 @@ async function cancelAll(
 
 export const cancelRunsRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...cancelInvocationsRoute,
     tokenNeeds: 'operate',
-    path: '/api/v1/invocations/cancel',
     tag: 'Invocations',
     summary: 'Cancel many invocations in one step',
     description:
@@ -101,9 +100,8 @@ export const cancelRunsRoute = (context: ServerContext): Endpoint =>
       'handler can be cancelled only through `ids`. With the `status` `failed`, a failed run ' +
       'that is neither retried nor handled starts its `onFailure`. An id that is unknown, or ' +
       'whose run has another `status`, is left out of the answer.',
-    body: cancellationBody,
     answers: {
-      200: { description: 'The runs that were cancelled.', schema: cancelledInvocations },
+      200: { description: 'The runs that were cancelled.' },
     },
     problems: ['dag-not-found', 'function-not-found'],
     handle: async ({ caller }, body) => {

@@ -1,24 +1,29 @@
 /**
  * `/api/v1/class`: how to reach the class, its state over HTTP, its export, and its end.
  */
-import { classDetail, classExport, classPoll, classPollBody } from '@stormglass/contract';
+import {
+  closeClassRoute,
+  exportClassRoute,
+  getClassRoute,
+  pollClassRoute,
+} from '@stormglass/contract';
 import type { Classroom } from '../../class/classroom/classroom.ts';
 import type { GuestCode } from '../../spaces/guest-code.ts';
 import { NO_CONTENT, privateJson } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { jsonChunks } from '../../http/json-chunks.ts';
 
-const common = { path: '/api/v1/class', tag: 'Class', problems: [] } as const;
+const common = { tag: 'Class', problems: [] } as const;
 
 export function classRoutes(classroom: Classroom, guestCode: GuestCode): readonly Endpoint[] {
   const { invitations, polls, reachability } = classroom;
   return [
     endpoint({
       ...common,
-      method: 'GET',
+      ...getClassRoute,
       needs: 'present',
       summary: 'Whether and where other machines reach the class',
-      answers: { 200: { description: 'The addresses.', schema: classDetail } },
+      answers: { 200: { description: 'The addresses.' } },
       handle: ({ headers }) =>
         privateJson(200, {
           title: invitations.classTitle(),
@@ -29,24 +34,21 @@ export function classRoutes(classroom: Classroom, guestCode: GuestCode): readonl
     }),
     bodyEndpoint({
       ...common,
-      method: 'POST',
-      path: `${common.path}/poll`,
+      ...pollClassRoute,
       needs: 'follow',
       summary: 'Follow the class without a WebSocket',
       description:
         'Counts the caller as present. With `after`, waits up to five seconds for a change.',
-      body: classPollBody,
-      answers: { 200: { description: 'The newest states.', schema: classPoll } },
+      answers: { 200: { description: 'The newest states.' } },
       handle: async ({ caller, headers }, body) =>
         privateJson(200, await polls.poll(caller, headers, body)),
     }),
     endpoint({
       ...common,
-      method: 'GET',
-      path: `${common.path}/export`,
+      ...exportClassRoute,
       action: 'Exporting the class',
       summary: 'Export people, answers, solutions and spaces',
-      answers: { 200: { description: 'One file.', schema: classExport } },
+      answers: { 200: { description: 'One file.' } },
       handle: async () => ({
         kind: 'download',
         fileName: 'stormglass-class.json',
@@ -55,7 +57,7 @@ export function classRoutes(classroom: Classroom, guestCode: GuestCode): readonl
     }),
     endpoint({
       ...common,
-      method: 'DELETE',
+      ...closeClassRoute,
       action: 'Closing the class',
       summary: 'Close the class',
       description:

@@ -2,14 +2,16 @@
  * `/api/v1/cluster`: status, machines, workers and damaged records.
  */
 import {
-  cachedKeyList,
-  clusterHistory,
+  addWorkerRoute,
   type ClusterStatus,
-  clusterStatus,
-  compaction,
-  droppedRecords,
-  machineChanged,
-  workerChanged,
+  compactClusterRoute,
+  drainWorkerRoute,
+  dropDamagedRecordsRoute,
+  getClusterHistoryRoute,
+  getClusterRoute,
+  killWorkerRoute,
+  listCachedKeysRoute,
+  stopMachineRoute,
 } from '@stormglass/contract';
 import type { Failure, MachineId, WorkerId } from '@stormglass/core';
 import { describeStoreKey } from '@stormglass/runtime';
@@ -33,7 +35,6 @@ import type { MachineHistory } from '../outages/machine-history.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Cluster';
-const workerPath = '/api/v1/cluster/workers/{id}';
 
 const noWorker = (worker: WorkerId): Failure => ({
   type: 'worker-not-found',
@@ -76,14 +77,13 @@ async function endWorker(
 
 const addWorker = (cluster: Cluster): Endpoint =>
   queryEndpoint({
-    method: 'POST',
-    path: '/api/v1/cluster/workers',
+    ...addWorkerRoute,
     tag,
     summary: 'Add a worker',
     description:
       'The worker starts on `machine`, or by default on the machine with the fewest workers.',
     query: z.object({ machine: z.string().max(8).optional() }),
-    answers: { 201: { description: 'It starts.', schema: workerChanged } },
+    answers: { 201: { description: 'It starts.' } },
     problems: ['machine-not-found', 'unavailable'],
     handle: async (_input, query) => {
       const machine = query.machine ?? (await machineForWorker(cluster));
@@ -98,15 +98,14 @@ const addWorker = (cluster: Cluster): Endpoint =>
 
 const endMachine = (cluster: Cluster): Endpoint =>
   queryEndpoint({
-    method: 'DELETE',
-    path: '/api/v1/cluster/machines/{id}',
+    ...stopMachineRoute,
     tag,
     summary: 'Stop a machine of the cluster, or kill it',
     description:
       'The machine hands over its storage nodes, finishes its runs and exits, as on SIGTERM. With ' +
       '`signal=kill` its process ends immediately, and the others take over when its lease has run out.',
     query: z.object({ signal: z.enum(['term', 'kill']).default('term') }),
-    answers: { 202: { description: 'It stops.', schema: machineChanged } },
+    answers: { 202: { description: 'It stops.' } },
     problems: ['machine-not-found', 'no-engine', 'unavailable'],
     handle: async ({ param }, { signal }) => {
       const id = param('id');
@@ -121,12 +120,11 @@ const endMachine = (cluster: Cluster): Endpoint =>
 
 const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
   endpoint({
-    method: 'DELETE',
-    path: '/api/v1/cluster/damaged-records',
+    ...dropDamagedRecordsRoute,
     tag,
     summary: 'Drop the damaged records, and lose their contents',
     answers: {
-      200: { description: 'The records that were dropped.', schema: droppedRecords },
+      200: { description: 'The records that were dropped.' },
     },
     problems: ['unavailable'],
     handle: async () => json(200, { dropped: (await catalog.dropDamaged()).map(describeStoreKey) }),
@@ -134,15 +132,14 @@ const dropDamaged = ({ catalog }: ServerContext): Endpoint =>
 
 export const compactionRoute = (compactions: Compactions): Endpoint =>
   endpoint({
-    method: 'POST',
-    path: '/api/v1/cluster/compactions',
+    ...compactClusterRoute,
     tag,
     summary: 'Remove tombstones and old entries of clocks, without a restart',
     description:
       'New runs and writes of keys wait during the compaction. Calls that are in progress ' +
       'get one second to finish, and otherwise run again afterwards. Requests that overlap ' +
       'share one compaction.',
-    answers: { 200: { description: 'The compaction is complete.', schema: compaction } },
+    answers: { 200: { description: 'The compaction is complete.' } },
     problems: ['storage-full', 'unavailable'],
     handle: async () => {
       const done = await compactions.compact();
@@ -152,39 +149,36 @@ export const compactionRoute = (compactions: Compactions): Endpoint =>
 
 export const clusterStatusRoute = (status: () => Promise<ClusterStatus>): Endpoint =>
   endpoint({
-    method: 'GET',
+    ...getClusterRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/cluster',
     on: 'any',
     needsLease: false,
     tag,
     summary: 'Machines, workers, storage nodes and schedulers',
-    answers: { 200: { description: 'The current state of the cluster.', schema: clusterStatus } },
+    answers: { 200: { description: 'The current state of the cluster.' } },
     problems: ['unavailable'],
     handle: async () => json(200, await status()),
   });
 
 export const clusterHistoryRoute = (history: MachineHistory): Endpoint =>
   endpoint({
-    method: 'GET',
+    ...getClusterHistoryRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/cluster/history',
     on: 'any',
     needsLease: false,
     needs: 'follow',
     tag,
     summary: 'The machines that joined and left, and what each outage cost the callers',
     isCompressed: true,
-    answers: { 200: { description: 'Since the cluster started.', schema: clusterHistory } },
+    answers: { 200: { description: 'Since the cluster started.' } },
     problems: ['unavailable'],
     handle: () => json(200, history.read()),
   });
 
 export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...listCachedKeysRoute,
     tokenNeeds: 'read',
-    path: `${workerPath}/cache`,
     tag,
     summary: 'The keys that the cache of a worker holds, in order, in pages',
     description:
@@ -193,7 +187,7 @@ export const cachedKeysRoute = ({ cluster }: ServerContext): Endpoint =>
     query: keyPageQuery,
     hasFilters: true,
     isCompressed: true,
-    answers: { 200: { description: 'One page.', schema: cachedKeyList } },
+    answers: { 200: { description: 'One page.' } },
     problems: ['worker-not-found', 'unavailable'],
     handle: async ({ param }, { cursor, ...query }) => {
       const id = param('id');
@@ -220,22 +214,20 @@ export function clusterRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     addWorker(cluster),
     endpoint({
-      method: 'DELETE',
-      path: workerPath,
+      ...drainWorkerRoute,
       tag,
       summary: 'Drain a worker and stop it',
-      answers: { 202: { description: 'The worker accepts no new work.', schema: workerChanged } },
+      answers: { 202: { description: 'The worker accepts no new work.' } },
       problems: ['worker-not-found', 'unavailable'],
       handle: ({ param }) => endWorker(cluster, param('id'), 'drain'),
     }),
     endpoint({
-      method: 'POST',
-      path: `${workerPath}/kill`,
+      ...killWorkerRoute,
       needs: 'present',
       action: 'Killing a worker',
       tag,
       summary: 'Kill the process of a worker (SIGKILL)',
-      answers: { 202: { description: 'Killed.', schema: workerChanged } },
+      answers: { 202: { description: 'Killed.' } },
       problems: ['worker-not-found', 'unavailable'],
       handle: ({ param }) => endWorker(cluster, param('id'), 'kill'),
     }),

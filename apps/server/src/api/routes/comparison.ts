@@ -2,11 +2,11 @@
  * `GET /api/v1/invocations/{id}/comparison`: lines up two runs.
  */
 import {
+  compareInvocationsRoute,
   compareRuns,
   factsOfTrace,
   problemFor,
   recordedRequest,
-  runComparison,
   type RunFact,
   type RunFacts,
 } from '@stormglass/contract';
@@ -145,9 +145,8 @@ async function factsOf(
 
 export const comparisonRoute = (context: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...compareInvocationsRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/invocations/{id}/comparison',
     tag: 'Invocations',
     summary: 'Line up the code, inputs, reads and outputs of two invocations',
     description:
@@ -156,12 +155,7 @@ export const comparisonRoute = (context: ServerContext): Endpoint =>
       'may get them.',
     query: z.object({ with: z.string().min(1).describe('The id of the other invocation.') }),
     isCompressed: true,
-    answers: {
-      200: {
-        description: 'The rows, in the order of the first invocation.',
-        schema: runComparison,
-      },
-    },
+    answers: { 200: { description: 'The rows, in the order of the first invocation.' } },
     problems: ['invocation-not-found', 'result-not-kept'],
     handle: (input, query) =>
       withRun(context, input, (a) =>

@@ -1,7 +1,7 @@
 /**
  * `POST …/copies`: takes a copy of a DAG or of a lesson.
  */
-import { copyBody, copyMade } from '@stormglass/contract';
+import { takeCopyRoute } from '@stormglass/contract';
 import { invalidName, type Original, shown } from '@stormglass/control';
 import { NAME_PATTERN, type Result } from '@stormglass/core';
 import * as z from 'zod';
@@ -17,9 +17,8 @@ const copyQuery = z.object({ dryRun: z.enum(['true', 'false']).optional() });
 
 export const copyRoute = ({ spaces, lessons, copies, analyzeFunction }: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...takeCopyRoute,
     tokenNeeds: 'deploy',
-    path: '/api/v1/copies',
     tag: 'Spaces',
     summary: 'Take a copy of a DAG or of a lesson',
     description:
@@ -27,10 +26,9 @@ export const copyRoute = ({ spaces, lessons, copies, analyzeFunction }: ServerCo
       'and an existing key keeps its value. `data` is by default true for a lesson and false ' +
       'for a DAG. `dryRun` returns the result without changing anything.',
     query: copyQuery,
-    body: copyBody,
     answers: {
-      201: { description: 'Copied.', schema: copyMade },
-      200: { description: 'With `dryRun`: the copy that would be made.', schema: copyMade },
+      201: { description: 'Copied.' },
+      200: { description: 'With `dryRun`: the copy that would be made.' },
     },
     problems: [
       'invalid-name',

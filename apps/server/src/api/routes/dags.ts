@@ -1,7 +1,16 @@
 /**
  * `/api/v1/dags`: registers and lists DAGs.
  */
-import { dagBody, dagDetail, type DagDetail, dagList, savedDag } from '@stormglass/contract';
+import {
+  type DagDetail,
+  deleteDagRoute,
+  getDagRoute,
+  getDagVersionRoute,
+  listDagsRoute,
+  listDagVersionsRoute,
+  putDagRoute,
+  renameDagRoute,
+} from '@stormglass/contract';
 import {
   findDagWarnings,
   refusalOfDeclarations,
@@ -33,7 +42,6 @@ import { versionRoutes } from './versions.ts';
 import { actorOf } from '../../access/sign-ins.ts';
 
 const tag = 'DAGs';
-const path = '/api/v1/dags/{name}';
 
 export function dagDetailOf(dag: Dag): DagDetail {
   const {
@@ -74,9 +82,8 @@ export function refuseDag(problems: readonly DagProblem[]) {
 function putDag(context: ServerContext, resource: Resource<Dag>): Endpoint {
   const { catalog } = context;
   return bodyEndpoint({
-    method: 'PUT',
+    ...putDagRoute,
     tokenNeeds: 'deploy',
-    path,
     tag,
     summary: 'Register or replace a DAG',
     description:
@@ -84,11 +91,10 @@ function putDag(context: ServerContext, resource: Resource<Dag>): Endpoint {
       'edge with `when` is taken only if that condition is true. A node may have `retry`, ' +
       'and `each` or `repeat`.',
     headers: preconditionHeaders,
-    body: dagBody,
     migrate: migrateBody,
     answers: {
-      201: { description: 'New.', schema: savedDag },
-      200: { description: 'Replaced.', schema: savedDag },
+      201: { description: 'New.' },
+      200: { description: 'Replaced.' },
     },
     problems: [
       'invalid-name',
@@ -149,21 +155,25 @@ export function dagRoutes(context: ServerContext): readonly Endpoint[] {
   const { catalog } = context;
   const resource = {
     definitions: catalog.dags,
-    path,
+    routes: {
+      get: getDagRoute,
+      delete: deleteDagRoute,
+      rename: renameDagRoute,
+      versions: listDagVersionsRoute,
+      version: getDagVersionRoute,
+    },
     tag,
-    schema: dagDetail,
     detailOf: (dag: Dag) => dagDetailOf(catalog.restorable(dag)),
   };
   return [
     putDag(context, resource),
     endpoint({
-      method: 'GET',
+      ...listDagsRoute,
       tokenNeeds: 'read',
-      path: '/api/v1/dags',
       tag,
       summary: 'List the DAGs',
       isCompressed: true,
-      answers: { 200: { description: 'All DAGs, sorted by name.', schema: dagList } },
+      answers: { 200: { description: 'All DAGs, sorted by name.' } },
       problems: [],
       handle: async () => {
         const details = await mapInSlices(turns, catalog.dags.all(), dagDetailOf);

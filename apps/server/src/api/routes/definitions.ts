@@ -1,10 +1,9 @@
 /**
  * The routes that DAGs and functions have in common: reading, deleting and renaming.
  */
-import { renameBody } from '@stormglass/contract';
+import type { BodyRoute, Route } from '@stormglass/contract';
 import { type Definition, type Definitions, notFound, NOUNS } from '@stormglass/control';
 import type { Failure, Precondition } from '@stormglass/core';
-import type * as z from 'zod';
 import { NO_CONTENT, refuseFailure, type HttpAnswer } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
 import { etagHeader } from '../../http/entity-tags.ts';
@@ -20,9 +19,10 @@ import { actorOf } from '../../access/sign-ins.ts';
 
 export interface Resource<T extends Definition> {
   readonly definitions: Definitions<T>;
-  readonly path: string;
+  readonly routes: Readonly<Record<'get' | 'delete' | 'versions' | 'version', Route>> & {
+    readonly rename: BodyRoute<string, unknown, { name: string }, unknown>;
+  };
   readonly tag: string;
-  readonly schema: z.ZodType;
   readonly detailOf: (definition: T) => { readonly etag?: string | undefined };
 }
 
@@ -72,27 +72,25 @@ export function definitionRoutes<T extends Definition>(
   resource: Resource<T>,
 ): readonly Endpoint[] {
   const { catalog } = context;
-  const { definitions, path, tag, schema } = resource;
+  const { definitions, routes, tag } = resource;
   const { kind } = definitions;
   return [
     endpoint({
-      method: 'GET',
+      ...routes.get,
       tokenNeeds: 'read',
-      path,
       tag,
       summary: `One ${NOUNS[kind]}`,
       headers: [revalidationHeader],
       answers: {
-        200: { description: 'Its newest version, with `ETag`.', schema },
+        200: { description: 'Its newest version, with `ETag`.' },
         ...NOT_MODIFIED,
       },
       problems: [`${kind}-not-found`],
       handle: ({ param }) => read(resource, param('name')),
     }),
     endpoint({
-      method: 'DELETE',
+      ...routes.delete,
       tokenNeeds: 'deploy',
-      path,
       tag,
       summary:
         kind === 'dag'
@@ -109,17 +107,15 @@ export function definitionRoutes<T extends Definition>(
       },
     }),
     bodyEndpoint({
-      method: 'PATCH',
+      ...routes.rename,
       tokenNeeds: 'deploy',
-      path,
       tag,
       summary: `Rename a ${NOUNS[kind]}`,
       description:
         'It keeps its versions and runs. The old name refers to it until another definition ' +
         'takes that name.',
       headers: preconditionHeaders,
-      body: renameBody,
-      answers: { 200: { description: 'Renamed.', schema } },
+      answers: { 200: { description: 'Renamed.' } },
       problems: [`${kind}-not-found`, 'invalid-name', 'name-taken', 'version-conflict'],
       handle: async (input, { name }) => {
         const from = input.param('name');

@@ -1,7 +1,7 @@
 /**
  * `/api/v1/examples`: the DAGs that come with the server, and how to install one.
  */
-import { exampleInstallBody, exampleInstalled, exampleList } from '@stormglass/contract';
+import { installExampleRoute, listExamplesRoute } from '@stormglass/contract';
 import { answerResult, json, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
@@ -13,21 +13,19 @@ const tag = 'Examples';
 export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] {
   return [
     endpoint({
-      method: 'GET',
+      ...listExamplesRoute,
       tokenNeeds: 'read',
-      path: '/api/v1/examples',
       tag,
       summary: 'The examples that come with the server',
       answers: {
-        200: { description: 'The examples that can run here, easiest first.', schema: exampleList },
+        200: { description: 'The examples that can run here, easiest first.' },
       },
       problems: [],
       handle: async () => json(200, { examples: await examples.offered() }),
     }),
     bodyEndpoint({
-      method: 'POST',
+      ...installExampleRoute,
       tokenNeeds: 'deploy',
-      path: '/api/v1/examples/{id}/install',
       tag,
       summary: 'Install an example',
       description:
@@ -36,8 +34,7 @@ export function exampleRoutes({ examples }: ServerContext): readonly Endpoint[] 
         "you already have keys like the example's, its keys begin with `keyPrefix`. The " +
         "example's keys that were changed are listed in `changedKeys`, unless `restoreKeys` " +
         'is set to write them again.',
-      body: exampleInstallBody,
-      answers: { 200: { description: 'Installed.', schema: exampleInstalled } },
+      answers: { 200: { description: 'Installed.' } },
       problems: ['not-found', 'unavailable'],
       handle: async ({ caller, param }, { restoreKeys = false }) => {
         const id = param('id');

@@ -1,15 +1,14 @@
 /**
  * `POST /api/v1/forget`: deletes keys with their past, and the runs that touched them.
  */
-import { forgetBody, forgotten } from '@stormglass/contract';
+import { forgetKeysRoute } from '@stormglass/contract';
 import { answerResult, json } from '../../http/answer.ts';
 import { bodyEndpoint, type Endpoint } from '../../http/endpoint.ts';
 import type { ServerContext } from './server-context.ts';
 
 export const forgetRoute = ({ forgetter }: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
-    path: '/api/v1/forget',
+    ...forgetKeysRoute,
     needs: 'owner',
     action: 'Forgetting',
     tag: 'Keys',
@@ -20,11 +19,9 @@ export const forgetRoute = ({ forgetter }: ServerContext): Endpoint =>
       'touch the keys is kept. With `own`, so is every run that was merely started by the ' +
       'same run. `kept` lists them. The request cannot be undone, but is safe to repeat. ' +
       '`dryRun` only counts.',
-    body: forgetBody,
     answers: {
       200: {
         description: 'The keys and runs no longer appear in any response or in later backups.',
-        schema: forgotten,
       },
     },
     problems: ['unavailable'],

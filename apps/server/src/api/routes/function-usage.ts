@@ -1,7 +1,7 @@
 /**
  * `GET /api/v1/usage/functions`: the calls and the time of each function, added up over all machines.
  */
-import { functionUsage } from '@stormglass/contract';
+import { getFunctionUsageRoute } from '@stormglass/contract';
 import { compareTexts } from '@stormglass/core';
 import { sumOfUses } from '@stormglass/node';
 import { askAllMachines, LIST_USE, machineIdsOf } from '../../adapters/cluster/machine-calls.ts';
@@ -11,15 +11,14 @@ import type { ServerContext } from './server-context.ts';
 
 export const functionUsageRoute = ({ cluster }: ServerContext): Endpoint =>
   endpoint({
-    method: 'GET',
+    ...getFunctionUsageRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/usage/functions',
     tag: 'Functions',
     summary: 'The calls, attempts and seconds of each function',
     description:
       'Every call counts, whether or not its run is traced, including calls in DAGs, drafts ' +
       'and dry runs. The figures are kept in memory, so they are reset when a machine starts.',
-    answers: { 200: { description: 'The totals.', schema: functionUsage } },
+    answers: { 200: { description: 'The totals.' } },
     problems: [],
     handle: async () => {
       const answers = await askAllMachines(cluster, LIST_USE, cluster.space);

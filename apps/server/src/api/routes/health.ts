@@ -1,9 +1,8 @@
 /**
  * `/healthz`: the process answers. `/readyz`: it can run functions. `/metrics`: Prometheus.
  */
-import { readiness } from '@stormglass/contract';
+import { getHealthRoute, getMetricsRoute, getReadinessRoute } from '@stormglass/contract';
 import { upgradeOf } from '@stormglass/control';
-import * as z from 'zod';
 import { healthOfCluster } from '../../adapters/cluster/cluster.ts';
 import { gaugesOf } from '../../adapters/cluster/gauges.ts';
 import { statusOfMachine } from '../../adapters/cluster/machine-calls.ts';
@@ -20,7 +19,6 @@ import { AttentionMetrics } from '../../adapters/metrics/attention-metrics.ts';
 
 const tag = 'Health';
 const OWN_REPORT = { on: 'any', needsLease: false } as const;
-const alive = z.object({ status: z.literal('ok') });
 
 export function healthRoutes({
   invocations,
@@ -35,28 +33,23 @@ export function healthRoutes({
   });
   return [
     endpoint({
-      method: 'GET',
-      path: '/healthz',
+      ...getHealthRoute,
       ...OWN_REPORT,
       needs: 'nothing',
       tag,
       summary: 'The process answers',
-      answers: { 200: { description: 'Alive.', schema: alive } },
+      answers: { 200: { description: 'Alive.' } },
       problems: [],
       handle: () => json(200, { status: 'ok' }),
     }),
     endpoint({
-      method: 'GET',
-      path: '/readyz',
+      ...getReadinessRoute,
       ...OWN_REPORT,
       needs: 'nothing',
       tag,
       summary: 'At least one worker accepts work, and the data folder is in place',
       answers: {
-        200: {
-          description: 'Ready; `degraded` with the `conditions` that need attention.',
-          schema: readiness,
-        },
+        200: { description: 'Ready; `degraded` with the `conditions` that need attention.' },
       },
       problems: ['unavailable'],
       handle: async ({ headers }) => {
@@ -83,8 +76,7 @@ export function healthRoutes({
       },
     }),
     endpoint({
-      method: 'GET',
-      path: '/metrics',
+      ...getMetricsRoute,
       tokenNeeds: 'read',
       ...OWN_REPORT,
       tag,

@@ -1,7 +1,15 @@
 /**
  * `/api/v1/holds`: keeps a function, a DAG or a whole space from beginning runs.
  */
-import { holdDetail, holdList } from '@stormglass/contract';
+import {
+  holdAllRoute,
+  holdDagRoute,
+  holdFunctionRoute,
+  listHoldsRoute,
+  unholdAllRoute,
+  unholdDagRoute,
+  unholdFunctionRoute,
+} from '@stormglass/contract';
 import type { HoldScope } from '@stormglass/control';
 import * as z from 'zod';
 import { answerResult, json, NO_CONTENT, refuseFailure } from '../../http/answer.ts';
@@ -9,12 +17,11 @@ import { endpoint, type Endpoint, type EndpointInput, queryEndpoint } from '../.
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
-const path = '/api/v1/holds';
 
 const SCOPES = [
-  { at: 'all', what: 'every function and DAG', kind: undefined },
-  { at: 'dags/{name}', what: 'a DAG', kind: 'dag' },
-  { at: 'functions/{name}', what: 'a function', kind: 'function' },
+  { put: holdAllRoute, end: unholdAllRoute, what: 'every function and DAG', kind: undefined },
+  { put: holdDagRoute, end: unholdDagRoute, what: 'a DAG', kind: 'dag' },
+  { put: holdFunctionRoute, end: unholdFunctionRoute, what: 'a function', kind: 'function' },
 ] as const;
 
 const ofDag = z.object({
@@ -29,7 +36,7 @@ const ofDag = z.object({
 
 function routesOfScope(
   { holds, detailsOfHolds }: ServerContext,
-  { at, what, kind }: (typeof SCOPES)[number],
+  { put, end, what, kind }: (typeof SCOPES)[number],
 ): readonly Endpoint[] {
   const query: z.ZodObject & z.ZodType<z.infer<typeof ofDag>> =
     kind === 'dag' ? ofDag : z.object({});
@@ -40,16 +47,15 @@ function routesOfScope(
   const problems = kind === undefined ? [] : [`${kind}-not-found` as const];
   return [
     queryEndpoint({
-      method: 'PUT',
+      ...put,
       query,
       tokenNeeds: 'operate',
-      path: `${path}/${at}`,
       tag,
       summary: `Put ${what} on hold`,
       description:
         'No run or segment starts, and a synchronous call gets `on-hold`. Accepted runs and ' +
         'resumes are kept, and no wait times out. Segments that are in progress finish.',
-      answers: { 200: { description: 'Every machine has the hold.', schema: holdDetail } },
+      answers: { 200: { description: 'Every machine has the hold.' } },
       problems,
       handle: async (input, given) => {
         const hold = await holds.put(scopeOf(input, given));
@@ -59,10 +65,9 @@ function routesOfScope(
       },
     }),
     queryEndpoint({
-      method: 'DELETE',
+      ...end,
       query,
       tokenNeeds: 'operate',
-      path: `${path}/${at}`,
       tag,
       summary: `End the hold on ${what}`,
       description: 'Other holds stay in place.',
@@ -76,12 +81,11 @@ function routesOfScope(
 
 export const holdRoutes = (context: ServerContext): readonly Endpoint[] => [
   endpoint({
-    method: 'GET',
+    ...listHoldsRoute,
     tokenNeeds: 'read',
-    path,
     tag,
     summary: 'List the holds, with the work that is due',
-    answers: { 200: { description: 'The hold on the whole space comes first.', schema: holdList } },
+    answers: { 200: { description: 'The hold on the whole space comes first.' } },
     problems: [],
     handle: async () => json(200, { holds: await context.detailsOfHolds(context.holds.all()) }),
   }),

@@ -2,11 +2,11 @@
  * `/api/v1/invitations`.
  */
 import {
-  invitationBody,
+  changeInvitationRoute,
+  createInvitationRoute,
+  endInvitationRoute,
   type InvitationDetail,
-  invitationDetail,
-  invitationList,
-  invitationPatch,
+  listInvitationsRoute,
 } from '@stormglass/contract';
 import { type Invitation, shown } from '@stormglass/control';
 import * as z from 'zod';
@@ -31,7 +31,7 @@ import {
 import { problemFor } from '../../http/problem-document.ts';
 
 const path = '/api/v1/invitations';
-const common = { path, tag: 'Class', needs: 'present', action: 'Inviting' } as const;
+const common = { tag: 'Class', needs: 'present', action: 'Inviting' } as const;
 const OWNER_NEEDED = refuse(roleNeeded('owner', 'Inviting to Present'));
 
 function detailOf(
@@ -68,12 +68,10 @@ function itemRoutes(classroom: Classroom): readonly Endpoint[] {
   return [
     bodyEndpoint({
       ...common,
-      method: 'PATCH',
-      path: `${path}/{id}`,
+      ...changeInvitationRoute,
       summary: 'Change the title, end or places of an invitation',
       description: 'The code stays. A new `until` also applies to the people who have joined.',
-      body: invitationPatch,
-      answers: { 200: { description: 'Changed.', schema: invitationDetail } },
+      answers: { 200: { description: 'Changed.' } },
       problems: ['invitation-not-found', 'invitation-over'],
       handle: (input, patch) =>
         withInvitation(input, async (found) =>
@@ -84,8 +82,7 @@ function itemRoutes(classroom: Classroom): readonly Endpoint[] {
     }),
     queryEndpoint({
       ...common,
-      method: 'DELETE',
-      path: `${path}/{id}`,
+      ...endInvitationRoute,
       summary: 'End an invitation',
       description: 'With `people=true`, also signs out everybody who joined with it.',
       query: z.object({ people: z.enum(['true', 'false']).optional() }),
@@ -109,14 +106,13 @@ export function invitationRoutes(classroom: Classroom): readonly Endpoint[] {
   return [
     bodyEndpoint({
       ...common,
-      method: 'POST',
+      ...createInvitationRoute,
       summary: 'Invite people',
       description:
         'Only the owner can invite people with the Present role. Such an invitation has a ' +
         "long link and no code. A presenter's invitation ends with their own sign-in at the " +
         'latest.',
-      body: invitationBody,
-      answers: { 201: { description: 'The invitation.', schema: invitationDetail } },
+      answers: { 201: { description: 'The invitation.' } },
       problems: ['class-full'],
       handle: async (input, body) => {
         if (!mayManage(input.caller, body.role)) return OWNER_NEEDED;
@@ -128,12 +124,11 @@ export function invitationRoutes(classroom: Classroom): readonly Endpoint[] {
     }),
     endpoint({
       ...common,
-      method: 'GET',
+      ...listInvitationsRoute,
       summary: 'List the open invitations',
       answers: {
         200: {
           description: 'The invitations of the kinds that the caller may create, oldest first.',
-          schema: invitationList,
         },
       },
       problems: [],

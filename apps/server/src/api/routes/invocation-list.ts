@@ -2,9 +2,9 @@
  * `GET /api/v1/invocations`: finds runs.
  */
 import {
-  invocationList,
   invocationStatus,
   isDefinitionPath,
+  listInvocationsRoute,
   problemFor,
 } from '@stormglass/contract';
 import {
@@ -192,9 +192,8 @@ export async function refusalOfUnknownPath(context: ServerContext, paths: readon
 export function invocationListRoute(context: ServerContext): Endpoint {
   const { catalog, history, runs } = context;
   return queryEndpoint({
-    method: 'GET',
+    ...listInvocationsRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/invocations',
     tag: 'Invocations',
     summary: 'Find invocations, newest first',
     description:
@@ -207,7 +206,7 @@ export function invocationListRoute(context: ServerContext): Endpoint {
     query: listQuery,
     hasFilters: true,
     isCompressed: true,
-    answers: { 200: { description: 'One page.', schema: invocationList }, ...NOT_MODIFIED },
+    answers: { 200: { description: 'One page.' }, ...NOT_MODIFIED },
     problems: [],
     handle: async (
       { caller },

@@ -2,14 +2,16 @@
  * `/api/v1/invocations/{id}`: status, trace, effects, waits, program, pinning and cancellation.
  */
 import {
-  invocationEffects,
+  cancelInvocationRoute,
+  changeInvocationRoute,
+  getEffectsRoute,
+  getInvocationRoute,
+  getProgramRoute,
+  getRecordedRequestRoute,
+  getRecordedResponseRoute,
+  getTraceRoute,
+  getWaitsRoute,
   invocationPatch,
-  invocationProgram,
-  invocationStatus,
-  invocationTrace,
-  invocationWaits,
-  recordedRequest,
-  recordedResponse,
 } from '@stormglass/contract';
 import {
   boundReached,
@@ -56,7 +58,6 @@ import { loadWrittenSince } from './written-since.ts';
 import { withResultFor } from './caller-result.ts';
 
 const tag = 'Invocations';
-const path = '/api/v1/invocations/{id}';
 
 const WAIT_MS_MAX = 60_000;
 
@@ -119,16 +120,15 @@ async function statusAfter(
 function traceRoute(context: ServerContext): Endpoint {
   const { catalog, cluster, runs } = context;
   return queryEndpoint({
-    method: 'GET',
+    ...getTraceRoute,
     tokenNeeds: 'read',
-    path: `${path}/trace`,
     tag,
     summary: 'Every event of an invocation, in causal order',
     description:
       '`with=keys` adds what other runs wrote to its keys, the pushes, and what each place held before.',
     query: z.object({ with: z.literal('keys').optional() }),
     isCompressed: true,
-    answers: { 200: { description: 'The trace.', schema: invocationTrace } },
+    answers: { 200: { description: 'The trace.' } },
     problems: ['invocation-not-found'],
     handle: (input, query) =>
       withRun(context, input, async (run) => {
@@ -161,9 +161,8 @@ const NO_REQUEST =
 
 function requestRoute(context: ServerContext): Endpoint {
   return queryEndpoint({
-    method: 'GET',
+    ...getRecordedRequestRoute,
     tokenNeeds: 'operate',
-    path: `${path}/requests/{request}`,
     tag,
     summary: 'What a `fetch` of an invocation sent',
     description:
@@ -172,7 +171,7 @@ function requestRoute(context: ServerContext): Endpoint {
     query: z.object({ segment: z.coerce.number().int().min(1).optional() }),
     isForEditors: true,
     isCompressed: true,
-    answers: { 200: { description: 'The request.', schema: recordedRequest } },
+    answers: { 200: { description: 'The request.' } },
     problems: ['invocation-not-found', 'not-found'],
     handle: (input, { segment = 1 }) =>
       withRun(context, input, async ({ id }) => {
@@ -193,16 +192,15 @@ const NO_RESPONSE =
 
 function responseRoute(context: ServerContext): Endpoint {
   return queryEndpoint({
-    method: 'GET',
+    ...getRecordedResponseRoute,
     tokenNeeds: 'operate',
-    path: `${path}/responses/{request}`,
     tag,
     summary: 'What a `fetch` of an invocation received',
     description: '`request` and `segment` come from the event `fetch.finished`.',
     query: z.object({ segment: z.coerce.number().int().min(1).optional() }),
     isForEditors: true,
     isCompressed: true,
-    answers: { 200: { description: 'The response, or the error.', schema: recordedResponse } },
+    answers: { 200: { description: 'The response, or the error.' } },
     problems: ['invocation-not-found', 'not-found'],
     handle: (input, { segment = 1 }) =>
       withRun(context, input, async ({ id }) => {
@@ -260,16 +258,15 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     cancelRunsRoute(context),
     moveRunsRoute(context),
     queryEndpoint({
-      method: 'GET',
+      ...getInvocationRoute,
       tokenNeeds: 'read',
-      path,
       tag,
       summary: 'One invocation; `wait` is a long poll for its end',
       description:
         'With `wait`, the caller who has started an accepted run gets its result unmasked.',
       query: statusQuery,
       answers: {
-        200: { description: "The invocation's current state.", schema: invocationStatus },
+        200: { description: "The invocation's current state." },
       },
       problems: ['invocation-not-found'],
       handle: (input, { wait }) => statusAfter(context, input, wait ?? 0, wait !== undefined),
@@ -280,9 +277,8 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
     resumeRoute(context, (input, then) => withRun(context, input, then)),
     resumeByNameRoute(context),
     endpoint({
-      method: 'GET',
+      ...getEffectsRoute,
       tokenNeeds: 'read',
-      path: `${path}/effects`,
       tag,
       summary:
         'The writes that an invocation has committed and dropped, and the requests that it has sent',
@@ -290,12 +286,7 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
         'Requests are counted over all attempts and retries. If `unknown` gives a reason, an ' +
         'empty list does not mean that nothing happened.',
       isCompressed: true,
-      answers: {
-        200: {
-          description: 'The writes and requests, as far as the traces show them.',
-          schema: invocationEffects,
-        },
-      },
+      answers: { 200: { description: 'The writes and requests, as far as the traces show them.' } },
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) => {
@@ -307,12 +298,11 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
         }),
     }),
     endpoint({
-      method: 'GET',
+      ...getWaitsRoute,
       tokenNeeds: 'read',
-      path: `${path}/waits`,
       tag,
       summary: 'The open waits of an invocation with their answers, and how the others have ended',
-      answers: { 200: { description: "The invocation's current waits.", schema: invocationWaits } },
+      answers: { 200: { description: "The invocation's current waits." } },
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) =>
@@ -320,18 +310,12 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
         ),
     }),
     endpoint({
-      method: 'GET',
+      ...getProgramRoute,
       tokenNeeds: 'read',
-      path: `${path}/program`,
       tag,
       summary: 'The graph and the sources that an invocation ran',
       isCompressed: true,
-      answers: {
-        200: {
-          description: 'The graph and the sources as they were when it ran.',
-          schema: invocationProgram,
-        },
-      },
+      answers: { 200: { description: 'The graph and the sources as they were when it ran.' } },
       problems: ['invocation-not-found'],
       handle: (input) =>
         withRun(context, input, async (run) => {
@@ -340,27 +324,24 @@ export function invocationRoutes(context: ServerContext): readonly Endpoint[] {
         }),
     }),
     bodyEndpoint({
-      method: 'PATCH',
+      ...changeInvocationRoute,
       tokenNeeds: 'operate',
-      path,
       tag,
       summary: 'Pin an invocation, so that the history forgets it last, or dismiss it from To do',
-      body: invocationPatch,
       answers: {
-        200: { description: "The invocation's state after the change.", schema: invocationStatus },
+        200: { description: "The invocation's state after the change." },
       },
       problems: ['invocation-not-found'],
       handle: (input, patch) => withRun(context, input, (run) => changeRun(context, run, patch)),
     }),
     endpoint({
-      method: 'DELETE',
+      ...cancelInvocationRoute,
       tokenNeeds: 'operate',
-      path,
       tag,
       summary: 'Cancel an invocation',
       description: 'An invocation that has already ended is not changed.',
       answers: {
-        200: { description: "The invocation's state after the change.", schema: invocationStatus },
+        200: { description: "The invocation's state after the change." },
       },
       problems: ['invocation-not-found'],
       handle: async (input) => {

@@ -3,12 +3,10 @@
  * splices the results into the answer as JSON text.
  */
 import {
-  concurrentInvocations,
-  concurrentInvocationsBody,
-  dagInvocationBody,
-  functionInvocationBody,
   invocationAccepted,
-  invocationResult,
+  invokeConcurrentlyRoute,
+  invokeDagRoute,
+  invokeFunctionRoute,
   problem,
 } from '@stormglass/contract';
 import {
@@ -236,7 +234,7 @@ const problems: readonly ProblemType[] = [
 ];
 
 const answers = {
-  200: { description: 'It succeeded.', schema: invocationResult },
+  200: { description: 'It succeeded.' },
   202: {
     description: 'The run is in progress (with `Prefer: respond-async`), or it is suspended.',
     schema: invocationAccepted,
@@ -334,16 +332,14 @@ const dagProblems: readonly ProblemType[] = [
 export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     bodyEndpoint({
-      method: 'POST',
+      ...invokeDagRoute,
       tokenNeeds: 'operate',
-      path: '/api/v1/dags/{name}/invocations',
       ...placeOf(context, 'dag'),
       tag: 'Invocations',
       summary: 'Run a DAG',
       description,
       headers,
       query,
-      body: dagInvocationBody,
       migrate: migrateInvocation,
       valuePath: ['arguments', '*', '*'],
       answers,
@@ -358,34 +354,30 @@ export function invokeRoutes(context: ServerContext): readonly Endpoint[] {
       handle: handlerOf(context, 'dag'),
     }),
     bodyEndpoint({
-      method: 'POST',
+      ...invokeConcurrentlyRoute,
       tokenNeeds: 'operate',
-      path: '/api/v1/dags/{name}/concurrent-invocations',
       tag: 'Invocations',
       summary: 'Start several runs of a DAG at the same moment',
       description:
         'They are real runs with the same arguments. None commits before the others have ' +
         'done their work. The answer comes when every run has ended or is waiting.',
-      body: concurrentInvocationsBody,
       migrate: migrateInvocation,
       valuePath: ['arguments', '*', '*'],
       answers: {
-        200: { description: 'The runs that have started.', schema: concurrentInvocations },
+        200: { description: 'The runs that have started.' },
       },
       problems: dagProblems,
       handle: (input, body) => checkFields(input, body) ?? invokeTogether(context, input, body),
     }),
     bodyEndpoint({
-      method: 'POST',
+      ...invokeFunctionRoute,
       tokenNeeds: 'operate',
-      path: '/api/v1/functions/{name}/invocations',
       ...placeOf(context, 'function'),
       tag: 'Invocations',
       summary: 'Run a function',
       description,
       headers,
       query,
-      body: functionInvocationBody,
       migrate: migrateInvocation,
       valuePath: ['arguments', '*'],
       answers,

@@ -1,6 +1,7 @@
 /**
  * `/api/v1/key?name=`: the operations on one key, for keys that a browser or a proxy would change in a path.
  */
+import { pathWithoutKey } from '@stormglass/contract';
 import * as z from 'zod';
 import { refuse } from '../../http/answer.ts';
 import type { Endpoint } from '../../http/endpoint.ts';
@@ -15,7 +16,7 @@ export function withKeyInQuery(inPath: Endpoint): Endpoint {
   const [, suffix = ''] = inPath.path.split(KEY_IN_PATH);
   return {
     ...inPath,
-    path: inPath.path.replace(`/keys${KEY_IN_PATH}`, '/key').replace(KEY_IN_PATH, ''),
+    path: pathWithoutKey(inPath.path),
     isRouted: true,
     summary: `${inPath.summary} (key in the query)`,
     description:

@@ -1,7 +1,7 @@
 /**
  * `POST /api/v1/key-lookups`: the whole values of many keys, in current or past versions.
  */
-import { type KeyLookup, keyLookupsBody, keyStates } from '@stormglass/contract';
+import { type KeyLookup, lookUpKeysRoute } from '@stormglass/contract';
 import {
   type Capsule,
   etagOfValue,
@@ -57,9 +57,8 @@ async function lookUp(
 
 export const keyLookupRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...lookUpKeysRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/key-lookups',
     isReadOnly: true,
     tag: 'Keys',
     summary: 'The whole values of many keys, in current or past versions',
@@ -67,8 +66,7 @@ export const keyLookupRoute = (context: ServerContext): Endpoint =>
       'Changes nothing. A replaced version is found by its `etag` if the history has kept ' +
       'it, which it does for values too long for a preview. An answer holds at most ' +
       `${ANSWER_MB_MAX} MB.`,
-    body: keyLookupsBody,
-    answers: { 200: { description: 'The versions that were found.', schema: keyStates } },
+    answers: { 200: { description: 'The versions that were found.' } },
     problems: ['value-too-large', 'unavailable'],
     handle: async (_input, { keys }) => {
       const { cluster } = context;

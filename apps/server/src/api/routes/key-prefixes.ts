@@ -1,7 +1,7 @@
 /**
  * `GET /api/v1/key-prefixes`. It skips the rest of each large prefix, so it costs a page of names for each.
  */
-import { keyPrefixes } from '@stormglass/contract';
+import { listKeyPrefixesRoute } from '@stormglass/contract';
 import { KEY_PAGE_SIZE_MAX } from '@stormglass/core';
 import { json } from '../../http/answer.ts';
 import { endpoint, type Endpoint } from '../../http/endpoint.ts';
@@ -14,13 +14,12 @@ const prefixOf = (key: string): string | undefined => /^[^:/]*[:/]/u.exec(key)?.
 
 export const prefixesRoute = ({ cluster }: ServerContext): Endpoint =>
   endpoint({
-    method: 'GET',
-    path: '/api/v1/key-prefixes',
+    ...listKeyPrefixesRoute,
     on: 'any',
     tokenNeeds: 'read',
     tag: 'Keys',
     summary: 'The prefixes of the keys, up to their first `:` or `/`',
-    answers: { 200: { description: `The first ${PREFIXES_MAX}.`, schema: keyPrefixes } },
+    answers: { 200: { description: `The first ${PREFIXES_MAX}.` } },
     problems: ['unavailable'],
     handle: async () => {
       const counts = new Map<string | undefined, number>();

@@ -2,9 +2,10 @@
  * `/api/v1/key-replicas`: the storage nodes that take the writes of a key (docs/operating/replicas.md).
  */
 import {
+  deleteKeyReplicasRoute,
+  getKeyReplicasRoute,
   type KeyReplicas,
-  keyReplicas,
-  keyReplicasBody,
+  putKeyReplicasRoute,
   toVersionVector,
   valuePreviewOf,
 } from '@stormglass/contract';
@@ -19,9 +20,8 @@ import { checkKey, missingKey } from './keys.ts';
 import type { ServerContext } from './server-context.ts';
 
 const common = {
-  path: '/api/v1/key-replicas/{key...}',
   tag: 'Keys',
-  answers: { 200: { description: 'The replicas, the owner first.', schema: keyReplicas } },
+  answers: { 200: { description: 'The replicas, the owner first.' } },
   problems: ['key-not-found', 'unavailable'],
 } as const;
 
@@ -64,21 +64,20 @@ export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[
   const routes = [
     endpoint({
       ...common,
-      method: 'GET',
+      ...getKeyReplicasRoute,
       tokenNeeds: 'read',
       summary: 'The replicas of a key, with the version that each has',
       handle: ({ param }) => checkKey(param('key')) ?? answerReplicas(cluster, param('key')),
     }),
     bodyEndpoint({
       ...common,
-      method: 'PUT',
+      ...putKeyReplicasRoute,
       tokenNeeds: 'deploy',
       summary: 'Set a fixed number of replicas for a key',
       description:
         'The number includes the owner, and applies until the key is deleted. Once the ' +
         'request returns, the replicas accept writes, or `why` explains why the value stays ' +
         'with its owner.',
-      body: keyReplicasBody,
       handle: ({ param }, { count }) =>
         checkKey(param('key')) ??
         checkReplicaCount(cluster, count) ??
@@ -86,7 +85,7 @@ export function keyReplicaRoutes({ cluster }: ServerContext): readonly Endpoint[
     }),
     endpoint({
       ...common,
-      method: 'DELETE',
+      ...deleteKeyReplicasRoute,
       tokenNeeds: 'deploy',
       summary: 'Let the server choose the number of replicas for a key',
       handle: ({ param }) => checkKey(param('key')) ?? answerReplicas(cluster, param('key'), null),

@@ -3,10 +3,9 @@
  */
 import {
   expiryFactsOf,
-  keySummaries,
-  keySummariesBody,
   type KeySummary,
   siblingCountOf,
+  summarizeKeysRoute,
   toVersionVector,
   valuePreviewOf,
 } from '@stormglass/contract';
@@ -71,8 +70,7 @@ export async function loadKeySummaries(
 
 export const summariesRoute = ({ cluster, history }: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
-    path: '/api/v1/key-summaries',
+    ...summarizeKeysRoute,
     isReadOnly: true,
     tokenNeeds: 'read',
     tag: 'Keys',
@@ -80,8 +78,7 @@ export const summariesRoute = ({ cluster, history }: ServerContext): Endpoint =>
       'Selected keys in the same form as in the list of keys, with small values and the ' +
       'number of kept versions',
     description: 'Changes nothing.',
-    body: keySummariesBody,
-    answers: { 200: { description: 'The keys that have a value.', schema: keySummaries } },
+    answers: { 200: { description: 'The keys that have a value.' } },
     problems: ['unavailable'],
     handle: async (_input, { keys }) => {
       const [summaries] = await Promise.all([

@@ -3,15 +3,15 @@
  */
 import type { IncomingHttpHeaders } from 'node:http';
 import {
-  keyBody,
-  keyDetail,
-  keyHistory,
-  keyList,
+  deleteKeyRoute,
+  getKeyHistoryRoute,
+  getKeyRoute,
   type KeySummary,
-  keyWritten,
+  listKeysRoute,
+  putKeyRoute,
+  sharesOf,
   toVersionVector,
   toVersionVectors,
-  sharesOf,
 } from '@stormglass/contract';
 import {
   type Capsule,
@@ -74,7 +74,6 @@ import { loadKeySummaries, summariesRoute } from './key-summaries.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Keys';
-const path = '/api/v1/keys/{key...}';
 const SEARCH_MS_MAX = 500;
 
 const ONCE =
@@ -188,9 +187,8 @@ export function checkKey(key: Key): HttpAnswer | undefined {
 
 function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
   return queryEndpoint({
-    method: 'GET',
+    ...listKeysRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/keys',
     on: 'any',
     tag,
     summary: 'Keys with a prefix, in order, in pages',
@@ -200,7 +198,7 @@ function listRoute({ cluster, nowMs }: ServerContext): Endpoint {
     query: listQuery,
     hasFilters: true,
     isCompressed: true,
-    answers: { 200: { description: 'One page.', schema: keyList } },
+    answers: { 200: { description: 'One page.' } },
     problems: ['unavailable'],
     handle: async (_input, { prefix, contains, cursor, limit }) => {
       const keys: KeySummary[] = [];
@@ -230,24 +228,22 @@ const HISTORY_SUFFIX = '/history';
 function readRoutes(context: ServerContext): readonly Endpoint[] {
   const { cluster } = context;
   const value = queryEndpoint({
-    method: 'GET',
+    ...getKeyRoute,
     tokenNeeds: 'read',
-    path,
     on: 'any',
     needsController: (request) => request.path.endsWith(HISTORY_SUFFIX),
     tag,
     summary: 'The value of a key, its siblings and its version',
     headers: [revalidationHeader],
     query: readQuery,
-    answers: { 200: { description: 'The key.', schema: keyDetail }, ...NOT_MODIFIED },
+    answers: { 200: { description: 'The key.' }, ...NOT_MODIFIED },
     problems: ['key-not-found', 'unavailable'],
     handle: ({ param, headers }, { replica }) =>
       checkKey(param('key')) ?? readKey(context, param('key'), replica, headers),
   });
   const versions = queryEndpoint({
-    method: 'GET',
+    ...getKeyHistoryRoute,
     tokenNeeds: 'read',
-    path: `${path}${HISTORY_SUFFIX}`,
     isRouted: false,
     tag,
     summary: 'The versions of a key, newest first, with their writers and reads',
@@ -256,7 +252,7 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
       '`limit` is given.',
     headers: [revalidationHeader],
     query: pageQuery,
-    answers: { 200: { description: 'One page.', schema: keyHistory }, ...NOT_MODIFIED },
+    answers: { 200: { description: 'One page.' }, ...NOT_MODIFIED },
     problems: ['key-not-found', 'unavailable'],
     handle: async ({ param }, page) => {
       const key = param('key').slice(0, -HISTORY_SUFFIX.length);
@@ -291,9 +287,8 @@ function readRoutes(context: ServerContext): readonly Endpoint[] {
 
 function putRoute(context: ServerContext): Endpoint {
   return bodyEndpoint({
-    method: 'PUT',
+    ...putKeyRoute,
     tokenNeeds: 'deploy',
-    path,
     on: 'any',
     tag,
     summary: 'Write a key',
@@ -301,10 +296,9 @@ function putRoute(context: ServerContext): Endpoint {
       'When the request returns, the value is durable. With `ttlMs` this version is deleted ' +
       `after that many milliseconds, or else at \`expiresAt\`; a newer version is kept. ${ONCE}`,
     headers: [idempotencyHeader, ...preconditionHeaders],
-    body: keyBody,
     valuePath: ['value'],
     ignoredFields: ['siblings', 'dependencies'],
-    answers: { 200: { description: 'The version after the write.', schema: keyWritten } },
+    answers: { 200: { description: 'The version after the write.' } },
     problems: [
       'lattice-mismatch',
       'value-too-large',
@@ -334,15 +328,14 @@ export function keyRoutes(context: ServerContext): readonly Endpoint[] {
   const writes = [
     putRoute(context),
     endpoint({
-      method: 'DELETE',
+      ...deleteKeyRoute,
       tokenNeeds: 'deploy',
-      path,
       on: 'any',
       tag,
       summary: 'Delete a key',
       description: `Writes a tombstone, ordered like any other write. ${ONCE}`,
       headers: [idempotencyHeader, ...preconditionHeaders],
-      answers: { 200: { description: 'The version after the delete.', schema: keyWritten } },
+      answers: { 200: { description: 'The version after the delete.' } },
       problems: ['version-conflict', ...ONCE_PROBLEMS, 'unavailable'],
       handle: (input) => {
         const key = input.param('key');

@@ -1,7 +1,7 @@
 /**
  * `GET /api/v1/invocations/latest`: the newest run of each DAG, for a list of DAGs.
  */
-import { latestInvocations } from '@stormglass/contract';
+import { listLatestInvocationsRoute } from '@stormglass/contract';
 import * as z from 'zod';
 import { hasRunEnded, idOf } from '@stormglass/control';
 import { json } from '../../http/answer.ts';
@@ -18,16 +18,15 @@ const latestQuery = z.object({
 
 export function latestInvocationsRoute({ catalog, history, runs }: ServerContext): Endpoint {
   return queryEndpoint({
-    method: 'GET',
+    ...listLatestInvocationsRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/invocations/latest',
     tag: 'Invocations',
     summary: 'The newest invocation of each DAG',
     description: 'Without arguments and results. A DAG that has no kept invocation is left out.',
     query: latestQuery,
     hasFilters: true,
     isCompressed: true,
-    answers: { 200: { description: 'One entry for each DAG.', schema: latestInvocations } },
+    answers: { 200: { description: 'One entry for each DAG.' } },
     problems: [],
     handle: async (_, { dag: names }) => {
       const dags = new Set(

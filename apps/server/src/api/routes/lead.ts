@@ -1,32 +1,31 @@
 /**
  * `/api/v1/lead`: the presenter's place.
  */
-import { leadPlace, leadState } from '@stormglass/contract';
+import { endLeadRoute, getLeadRoute, putLeadRoute } from '@stormglass/contract';
 import type { Classroom } from '../../class/classroom/classroom.ts';
 import { answerResult, json, NO_CONTENT, privateJson } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 
-const common = { path: '/api/v1/lead', tag: 'Class', problems: [] } as const;
+const common = { tag: 'Class', problems: [] } as const;
 const leading = { ...common, needs: 'present', action: 'Leading the class' } as const;
 
 export function leadRoutes({ lead, questions }: Classroom): readonly Endpoint[] {
   return [
     endpoint({
       ...common,
-      method: 'GET',
+      ...getLeadRoute,
       needs: 'follow',
       summary: 'Where the presenter is',
-      answers: { 200: { description: 'The newest state.', schema: leadState } },
+      answers: { 200: { description: 'The newest state.' } },
       handle: () => privateJson(200, lead.state),
     }),
     bodyEndpoint({
       ...leading,
-      method: 'PUT',
+      ...putLeadRoute,
       summary: 'Lead the class to a place',
       description: 'The body is the place, or `{"at": place}` as `GET` returns it.',
-      body: leadPlace.extend({ at: leadPlace.optional() }),
       answers: {
-        200: { description: 'The number of this state.', schema: leadState.pick({ number: true }) },
+        200: { description: 'The number of this state.' },
       },
       handle: async ({ caller }, body) => {
         const led = lead.lead(caller, body.at ?? body);
@@ -36,7 +35,7 @@ export function leadRoutes({ lead, questions }: Classroom): readonly Endpoint[] 
     }),
     endpoint({
       ...leading,
-      method: 'DELETE',
+      ...endLeadRoute,
       summary: 'Tell the followers that the class is over',
       description: 'Closes the open questions. Deletes nothing, and everybody stays signed in.',
       answers: { 204: { description: 'Nobody leads.' } },

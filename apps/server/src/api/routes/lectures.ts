@@ -1,7 +1,13 @@
 /**
  * `/api/v1/lectures`: lecture files.
  */
-import { lectureDetail, lectureList, lectureSummary, lessonBody } from '@stormglass/contract';
+import {
+  addLectureRoute,
+  deleteLectureRoute,
+  getLectureRoute,
+  listLecturesRoute,
+  putLectureRoute,
+} from '@stormglass/contract';
 import { shown } from '@stormglass/control';
 import { LESSON_LENGTH_MAX, missingIn, parseLecture } from '@stormglass/lessons/read';
 import { summaryOfLecture } from '../../class/lessons/lecture-store.ts';
@@ -20,7 +26,6 @@ import { refuseUntrue, textAnswer } from './lessons.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Lessons';
-const path = '/api/v1/lectures/{id}';
 
 /** @param address the id in the path, which the head must have too */
 async function upload(
@@ -53,11 +58,10 @@ const uploading = {
   action: 'Adding a lecture',
   tag,
   description: 'Every lesson and step that the file links to must be on this server.',
-  body: lessonBody,
   takesMarkdown: true,
   answers: {
-    200: { description: 'Replaced.', schema: lectureSummary },
-    201: { description: 'Added.', schema: lectureSummary },
+    200: { description: 'Replaced.' },
+    201: { description: 'Added.' },
   },
   problems: ['lesson-untrue', 'invalid-request', 'body-too-large', 'space-full', 'storage-full'],
 } as const;
@@ -67,22 +71,20 @@ export const lectureRoutes = (
   { lectures } = context,
 ): readonly Endpoint[] => [
   endpoint({
-    method: 'GET',
+    ...listLecturesRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/lectures',
     needs: 'follow',
     tag,
     summary: 'List the lectures',
     answers: {
-      200: { description: 'The built-in one, then the uploaded ones.', schema: lectureList },
+      200: { description: 'The built-in one, then the uploaded ones.' },
     },
     problems: [],
     handle: () => json(200, lectures.list()),
   }),
   endpoint({
-    method: 'GET',
+    ...getLectureRoute,
     tokenNeeds: 'read',
-    path,
     needs: 'follow',
     tag,
     summary: 'Read a lecture',
@@ -90,7 +92,6 @@ export const lectureRoutes = (
     answers: {
       200: {
         description: 'Its file; with its summary and its parsed form if only JSON is accepted.',
-        schema: lectureDetail,
       },
     },
     problems: ['lecture-not-found'],
@@ -103,21 +104,18 @@ export const lectureRoutes = (
   }),
   bodyEndpoint({
     ...uploading,
-    method: 'PUT',
-    path,
+    ...putLectureRoute,
     summary: 'Check and store a lecture',
     handle: ({ param }, { text }) => upload(context, text, param('id')),
   }),
   bodyEndpoint({
     ...uploading,
-    method: 'POST',
-    path: '/api/v1/lectures',
+    ...addLectureRoute,
     summary: 'Check and store a lecture under the id in its head',
     handle: (_input, { text }) => upload(context, text),
   }),
   endpoint({
-    method: 'DELETE',
-    path,
+    ...deleteLectureRoute,
     needs: 'present',
     action: 'Deleting a lecture',
     tag,

@@ -2,14 +2,14 @@
  * `/api/v1/lessons`: lesson files, and the solutions that people submit.
  */
 import {
-  lessonBody,
-  lessonDetail,
-  lessonList,
-  solutionBody,
-  solutionDetail,
-  solutionList,
+  addLessonRoute,
+  deleteLessonRoute,
+  getLessonRoute,
+  listLessonsRoute,
+  listSolutionsRoute,
+  putLessonRoute,
+  putSolutionRoute,
   solutionsQuery,
-  uploadedLesson,
 } from '@stormglass/contract';
 import { shown } from '@stormglass/control';
 import { formatSolutionList, isLectureText, type LessonProblem } from '@stormglass/lessons';
@@ -36,7 +36,6 @@ import type { LessonStore } from '../../class/lessons/lesson-store.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Lessons';
-const path = '/api/v1/lessons/{id}';
 /** The indent excludes every line end at which `^` matches, or a run of them would take quadratic time. */
 const ID_LINE = /^[^\S\r\n\u2028\u2029]*id\s*:.*/imu;
 
@@ -118,11 +117,10 @@ const uploading = {
   action: 'Adding a lesson',
   tag,
   description: 'Plays every story, table and try of the file, for at most 20 s.',
-  body: lessonBody,
   takesMarkdown: true,
   answers: {
-    200: { description: 'Replaced.', schema: uploadedLesson },
-    201: { description: 'Added.', schema: uploadedLesson },
+    200: { description: 'Replaced.' },
+    201: { description: 'Added.' },
   },
   problems: [
     'lesson-untrue',
@@ -137,14 +135,13 @@ const uploading = {
 
 export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly Endpoint[] => [
   endpoint({
-    method: 'GET',
+    ...listLessonsRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/lessons',
     needs: 'follow',
     tag,
     summary: 'List the lessons',
     answers: {
-      200: { description: 'The built-in ones, then the uploaded ones.', schema: lessonList },
+      200: { description: 'The built-in ones, then the uploaded ones.' },
     },
     problems: [],
     handle: async ({ caller }) =>
@@ -156,9 +153,8 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
       ),
   }),
   endpoint({
-    method: 'GET',
+    ...getLessonRoute,
     tokenNeeds: 'read',
-    path,
     needs: 'follow',
     tag,
     summary: 'Read a lesson',
@@ -166,7 +162,6 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     answers: {
       200: {
         description: 'Its file; with its summary and its parsed form if only JSON is accepted.',
-        schema: lessonDetail,
       },
     },
     problems: ['lesson-not-found'],
@@ -180,21 +175,18 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
   }),
   bodyEndpoint({
     ...uploading,
-    method: 'PUT',
-    path,
+    ...putLessonRoute,
     summary: 'Check and store a lesson',
     handle: (input, { text }) => upload(lessons, input, text, input.param('id')),
   }),
   bodyEndpoint({
     ...uploading,
-    method: 'POST',
-    path: '/api/v1/lessons',
+    ...addLessonRoute,
     summary: 'Check and store a lesson under the id in its head',
     handle: (input, { text }) => upload(lessons, input, text),
   }),
   endpoint({
-    method: 'DELETE',
-    path,
+    ...deleteLessonRoute,
     needs: 'present',
     action: 'Deleting a lesson',
     tag,
@@ -224,13 +216,11 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     },
   }),
   bodyEndpoint({
-    method: 'PUT',
-    path: `${path}/mine`,
+    ...putSolutionRoute,
     needs: 'follow',
     tag,
     summary: 'Submit your solution',
-    body: solutionBody,
-    answers: { 200: { description: 'It replaces your earlier one.', schema: solutionDetail } },
+    answers: { 200: { description: 'It replaces your earlier one.' } },
     problems: ['lesson-not-found', 'body-too-large', 'class-full', 'storage-full'],
     handle: async ({ param, caller: { person, name } }, body) => {
       const found = lessons.find(param('id'));
@@ -241,8 +231,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     },
   }),
   queryEndpoint({
-    method: 'GET',
-    path: `${path}/solutions`,
+    ...listSolutionsRoute,
     needs: 'present',
     action: 'Reading solutions',
     tag,
@@ -250,7 +239,7 @@ export const lessonRoutes = ({ lessons, solutions }: ServerContext): readonly En
     description:
       'Verdicts are as browsers reported them. `format=text` gives a file for `lesson grade`.',
     query: solutionsQuery,
-    answers: { 200: { description: 'The newest of each person.', schema: solutionList } },
+    answers: { 200: { description: 'The newest of each person.' } },
     problems: ['lesson-not-found'],
     handle: ({ param }, { format }) =>
       answerResult(lessons.find(param('id')), ({ lesson: { id } }) => {

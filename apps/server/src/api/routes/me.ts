@@ -1,7 +1,13 @@
 /**
  * `/api/v1/me`: the caller's own sign-in.
  */
-import { mePatch, personalLinkDetail, personDetail } from '@stormglass/contract';
+import {
+  changeMyNameRoute,
+  getPersonalLinkRoute,
+  getPersonRoute,
+  revokePersonalLinkRoute,
+  signOutRoute,
+} from '@stormglass/contract';
 import { cleanName } from '../../access/person-names.ts';
 import { joinLink } from '../../access/secrets.ts';
 import { cookieHeader, readCookie } from '../../access/sign-in-cookie.ts';
@@ -12,28 +18,25 @@ import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
 
 const common = {
-  path: '/api/v1/me',
   tag: 'Signing in',
   needs: 'follow',
   problems: ['unauthorized'],
 } as const;
-const answers = { 200: { description: 'The person.', schema: personDetail } };
+const answers = { 200: { description: 'The person.' } };
 
 export function personalLinkRoutes({
   personalLinks,
   reachability,
   signIns,
 }: Classroom): readonly Endpoint[] {
-  const path = `${common.path}/link`;
   return [
     endpoint({
       ...common,
-      method: 'PUT',
-      path,
+      ...getPersonalLinkRoute,
       summary: 'Get your personal link',
       description:
         'It signs its holder in as the caller, on any device. It stays the same until it is revoked.',
-      answers: { 200: { description: 'The link.', schema: personalLinkDetail } },
+      answers: { 200: { description: 'The link.' } },
       problems: ['unauthorized', 'invalid-request'],
       handle: async ({ caller, headers }) => {
         if (caller.role === 'owner')
@@ -44,8 +47,7 @@ export function personalLinkRoutes({
     }),
     endpoint({
       ...common,
-      method: 'DELETE',
-      path,
+      ...revokePersonalLinkRoute,
       summary: 'Revoke your personal link',
       answers: { 204: { description: 'The link no longer works.' } },
       handle: async ({ caller }) => {
@@ -62,7 +64,7 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
   return [
     endpoint({
       ...common,
-      method: 'GET',
+      ...getPersonRoute,
       tokenNeeds: 'read',
       summary: 'Identify the caller',
       description: "Renews an invited person's cookie, whose `until` or role may have changed.",
@@ -78,9 +80,8 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
     }),
     bodyEndpoint({
       ...common,
-      method: 'PATCH',
+      ...changeMyNameRoute,
       summary: 'Change your name',
-      body: mePatch,
       answers,
       handle: async ({ caller }, { name }) => {
         const renamed = {
@@ -93,7 +94,7 @@ export function meRoutes(classroom: Classroom): readonly Endpoint[] {
     }),
     endpoint({
       ...common,
-      method: 'DELETE',
+      ...signOutRoute,
       tokenNeeds: 'read',
       summary: 'Sign out',
       description: 'Revokes the cookie and closes the live streams that were opened with it.',

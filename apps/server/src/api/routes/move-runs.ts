@@ -1,7 +1,7 @@
 /**
  * `POST /api/v1/invocations/move`: moves waiting runs to the newest versions.
  */
-import { moveBody, movedInvocations } from '@stormglass/contract';
+import { moveInvocationsRoute } from '@stormglass/contract';
 import { notFound } from '@stormglass/control';
 import { actorOf } from '../../access/sign-ins.ts';
 import { json, refuseFailure } from '../../http/answer.ts';
@@ -11,21 +11,14 @@ import type { ServerContext } from './server-context.ts';
 
 export const moveRunsRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...moveInvocationsRoute,
     tokenNeeds: 'operate',
-    path: '/api/v1/invocations/move',
     tag: 'Invocations',
     summary: 'Move waiting invocations to the newest versions',
     description:
       'A moved run keeps its id, its keys, its links and its deadlines, and no handler starts. ' +
       'Each run is moved by itself, so the request can be repeated.',
-    body: moveBody,
-    answers: {
-      200: {
-        description: 'The compatible runs, and why the others are incompatible.',
-        schema: movedInvocations,
-      },
-    },
+    answers: { 200: { description: 'The compatible runs, and why the others are incompatible.' } },
     problems: ['dag-not-found'],
     handle: async ({ caller }, { ids, dag = '', renamed, dryRun: isDryRun }) => {
       const { runs, moves } = context;

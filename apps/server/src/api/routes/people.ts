@@ -1,7 +1,7 @@
 /**
  * `/api/v1/people`: everybody who came with an invitation.
  */
-import { personList, personPatch, personSummary } from '@stormglass/contract';
+import { changePersonRoute, listPeopleRoute, removePersonRoute } from '@stormglass/contract';
 import { shown, type SignIn } from '@stormglass/control';
 import { cleanName } from '../../access/person-names.ts';
 import { mayManage, roleNeeded } from '../../access/role-needed.ts';
@@ -13,7 +13,6 @@ import { problemFor } from '../../http/problem-document.ts';
 
 const path = '/api/v1/people';
 const common = {
-  path: `${path}/{id}`,
   tag: 'Class',
   needs: 'present',
   action: 'Managing people',
@@ -38,10 +37,9 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
   return [
     endpoint({
       ...common,
-      method: 'GET',
-      path,
+      ...listPeopleRoute,
       summary: 'List the invited people who are signed in',
-      answers: { 200: { description: 'In the order in which they joined.', schema: personList } },
+      answers: { 200: { description: 'In the order in which they joined.' } },
       problems: [],
       handle: () => {
         const people = signIns.invited().filter(signIns.isValid);
@@ -53,13 +51,12 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
     }),
     bodyEndpoint({
       ...common,
-      method: 'PATCH',
+      ...changePersonRoute,
       summary: "Change a person's role or name",
       description:
         'Applies to open live streams immediately. Only the owner can grant or remove the ' +
         'Present role.',
-      body: personPatch,
-      answers: { 200: { description: 'Changed.', schema: personSummary } },
+      answers: { 200: { description: 'Changed.' } },
       problems: ['person-not-found'],
       handle: (input, patch) =>
         withPerson(signIns, input, async (found) => {
@@ -71,7 +68,7 @@ export function peopleRoutes(classroom: Classroom): readonly Endpoint[] {
     }),
     endpoint({
       ...common,
-      method: 'DELETE',
+      ...removePersonRoute,
       summary: 'Ask a person to leave',
       answers: { 204: { description: 'The person is signed out.' } },
       problems: ['person-not-found'],

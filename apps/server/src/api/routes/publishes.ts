@@ -2,11 +2,10 @@
  * The publishes of a DAG: each change of its drawing, its functions or its triggers.
  */
 import {
-  bundleImported,
-  publishDetail,
-  publishList,
+  getPublishRoute,
+  listPublishesRoute,
   type PublishList,
-  restoreBody,
+  restorePublishRoute,
 } from '@stormglass/contract';
 import {
   differencesOf,
@@ -66,18 +65,17 @@ async function pageOf(
 
 export const publishRoutes = (
   context: ServerContext,
-  { definitions, path, tag, detailOf }: Resource<Dag>,
+  { definitions, tag, detailOf }: Resource<Dag>,
 ): readonly Endpoint[] => [
   queryEndpoint({
-    method: 'GET',
+    ...listPublishesRoute,
     tokenNeeds: 'read',
-    path: `${path}/publishes`,
     tag,
     summary: 'The changes of a DAG, its functions and its triggers, newest first',
     description:
       'What was saved together is one entry. A page may exceed `limit`, since it never divides a version of the DAG.',
     query: pageQuery.extend(deletedQuery.shape),
-    answers: { 200: { description: 'One page.', schema: publishList } },
+    answers: { 200: { description: 'One page.' } },
     problems: ['dag-not-found'],
     handle: ({ param }, { cursor = Infinity, limit, deleted }) =>
       withNewest(definitions, param('name'), deleted, async (newest, isDeleted) =>
@@ -88,13 +86,12 @@ export const publishRoutes = (
       ),
   }),
   queryEndpoint({
-    method: 'GET',
+    ...getPublishRoute,
     tokenNeeds: 'read',
-    path: `${path}/publishes/{id}`,
     tag,
     summary: 'A DAG with its functions and triggers, as a publish has left them',
     query: deletedQuery,
-    answers: { 200: { description: 'That state.', schema: publishDetail } },
+    answers: { 200: { description: 'That state.' } },
     problems: ['dag-not-found', 'version-not-found'],
     handle: ({ param }, { deleted }) =>
       withNewest(definitions, param('name'), deleted, async (newest) => {
@@ -111,17 +108,15 @@ export const publishRoutes = (
       }),
   }),
   bodyEndpoint({
-    method: 'POST',
+    ...restorePublishRoute,
     tokenNeeds: 'deploy',
-    path: `${path}/publishes/{id}/restore`,
     tag,
     summary: 'Bring back a DAG with its functions and triggers, all or nothing',
     description:
       'Whatever differs is saved again, and triggers that the DAG did not have then are deleted. ' +
       'Sub-DAGs, keys and whether a trigger is paused stay. `dryRun` returns the result without changing anything.',
     query: restoreQuery,
-    body: restoreBody,
-    answers: { 200: { description: 'What happened to each name.', schema: bundleImported } },
+    answers: { 200: { description: 'What happened to each name.' } },
     problems: [
       'dag-not-found',
       'version-not-found',

@@ -2,14 +2,13 @@
  * `/api/v1/indexes`, `/api/v1/query` and `/api/v1/count`. Storage has the indexes, so every machine answers.
  */
 import {
-  countBody,
-  indexBody,
-  indexDetail,
-  indexList,
+  countKeysRoute,
+  deleteIndexRoute,
+  getIndexRoute,
+  listIndexesRoute,
   type PersonDetail,
-  queryBody,
-  queryCount,
-  queryPage,
+  putIndexRoute,
+  queryKeysRoute,
 } from '@stormglass/contract';
 import {
   refusalOfDeclarations,
@@ -45,7 +44,6 @@ import { valueInSlices } from '../../http/value-in-slices.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Queries';
-const path = '/api/v1/indexes/{name}';
 const QUERY_PROBLEMS = ['index-not-found', 'index-building', 'unavailable'] as const;
 
 export const loadIndexes = async ({
@@ -93,40 +91,36 @@ function checkLink(caller: PersonDetail, cursor: unknown, where?: unknown): Http
 
 const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
   endpoint({
-    method: 'GET',
+    ...listIndexesRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/indexes',
     on: 'any',
     tag,
     summary: 'List the indexes',
-    answers: { 200: { description: 'By name.', schema: indexList } },
+    answers: { 200: { description: 'By name.' } },
     problems: ['unavailable'],
     handle: async () => json(200, { indexes: await loadIndexes(context) }),
   }),
   endpoint({
-    method: 'GET',
+    ...getIndexRoute,
     tokenNeeds: 'read',
-    path,
     on: 'any',
     tag,
     summary: 'An index, and whether it is ready',
-    answers: { 200: { description: 'The index.', schema: indexDetail } },
+    answers: { 200: { description: 'The index.' } },
     problems: ['index-not-found', 'unavailable'],
     handle: ({ param }) => describe(context, param('name')),
   }),
   bodyEndpoint({
-    method: 'PUT',
+    ...putIndexRoute,
     tokenNeeds: 'deploy',
-    path,
     on: 'any',
     tag,
     summary: 'Declare an index',
     description: 'The index is built in the background, and cannot be changed.',
-    body: indexBody,
     migrate: migrateBody,
     answers: {
-      200: { description: 'The index already existed.', schema: indexDetail },
-      201: { description: 'The new index.', schema: indexDetail },
+      200: { description: 'The index already existed.' },
+      201: { description: 'The new index.' },
     },
     problems: ['invalid-name', 'name-taken', 'ineffective-declaration', 'unavailable'],
     handle: async ({ param }, { prefix, fields }) => {
@@ -148,9 +142,8 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
     },
   }),
   endpoint({
-    method: 'DELETE',
+    ...deleteIndexRoute,
     tokenNeeds: 'deploy',
-    path,
     on: 'any',
     tag,
     summary: 'Delete an index',
@@ -166,16 +159,14 @@ const indexRoutes = (context: ServerContext): readonly Endpoint[] => [
 export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
   ...indexRoutes(context),
   bodyEndpoint({
-    method: 'POST',
+    ...queryKeysRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/query',
     on: 'any',
     isReadOnly: true,
     tag,
     summary: 'Keys and their values in the order of an index, or of their names, in pages',
     description: 'A page is full, unless it is the last or has reached 8 MB.',
-    body: queryBody,
-    answers: { 200: { description: 'One page.', schema: queryPage } },
+    answers: { 200: { description: 'One page.' } },
     problems: QUERY_PROBLEMS,
     handle: async ({ caller }, body) =>
       checkLink(caller, body.cursor, body.where) ??
@@ -185,16 +176,14 @@ export const queryRoutes = (context: ServerContext): readonly Endpoint[] => [
       ),
   }),
   bodyEndpoint({
-    method: 'POST',
+    ...countKeysRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/count',
     on: 'any',
     isReadOnly: true,
     tag,
     summary: 'The number of rows of a query',
     description: 'The query scans every entry that it counts, and stops at `limit`.',
-    body: countBody,
-    answers: { 200: { description: 'The count.', schema: queryCount } },
+    answers: { 200: { description: 'The count.' } },
     problems: QUERY_PROBLEMS,
     handle: async ({ caller }, body) =>
       checkLink(caller, undefined, body.where) ??

@@ -2,11 +2,11 @@
  * `/api/v1/questions`.
  */
 import {
-  answerBody,
+  answerQuestionRoute,
+  changeQuestionRoute,
+  getQuestionRoute,
   hasRole,
-  questionBody,
-  questionDetail,
-  questionPatch,
+  openQuestionRoute,
 } from '@stormglass/contract';
 import { type Question, shown } from '@stormglass/control';
 import { type Result, succeed } from '@stormglass/core';
@@ -16,13 +16,8 @@ import { answerResult, type HttpAnswer, privateJson, refuse } from '../../http/a
 import { bodyEndpoint, endpoint, type Endpoint, type EndpointInput } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
 
-const path = '/api/v1/questions';
-const detailAnswer = {
-  description: 'The question, as the caller may see it.',
-  schema: questionDetail,
-};
+const detailAnswer = { description: 'The question, as the caller may see it.' };
 const common = {
-  path: `${path}/{id}`,
   tag: 'Class',
   answers: { 200: detailAnswer },
   problems: ['question-not-found'],
@@ -51,10 +46,8 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
   return [
     bodyEndpoint({
       ...asking,
-      method: 'POST',
-      path,
+      ...openQuestionRoute,
       summary: "Open a lesson's question, or one of your own",
-      body: questionBody,
       answers: { 201: detailAnswer },
       problems: [],
       handle: async ({ caller }, body) =>
@@ -64,29 +57,26 @@ export function questionRoutes(classroom: Classroom): readonly Endpoint[] {
     }),
     bodyEndpoint({
       ...asking,
-      method: 'PATCH',
+      ...changeQuestionRoute,
       summary: 'Close a question, show its counts, or vote again',
       description:
         'Opening a closed or shown question starts a new vote. The first vote is kept as `before`.',
-      body: questionPatch,
       handle: (input, { status }) =>
         withQuestion(classroom, input, (found) => questions.setStatus(found, status)),
     }),
     endpoint({
       ...common,
-      method: 'GET',
+      ...getQuestionRoute,
       needs: 'follow',
       summary: 'A question and its votes',
       handle: (input) => withQuestion(classroom, input, succeed),
     }),
     bodyEndpoint({
       ...common,
-      method: 'PUT',
-      path: `${path}/{id}/mine`,
+      ...answerQuestionRoute,
       needs: 'follow',
       summary: 'Answer a question',
       description: 'Each person has one vote, and may change it while the question is open.',
-      body: answerBody,
       problems: ['question-not-found', 'question-closed'],
       handle: (input, body) =>
         withQuestion(classroom, input, (found) =>

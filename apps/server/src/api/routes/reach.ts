@@ -1,7 +1,13 @@
 /**
  * `GET /api/v1/reach`: what a version of a key may have influenced, or where it came from.
  */
-import { problemFor, type Reach, reach, reachQuery, type ReachRow } from '@stormglass/contract';
+import {
+  getReachRoute,
+  problemFor,
+  type Reach,
+  reachQuery,
+  type ReachRow,
+} from '@stormglass/contract';
 import { listed } from '@stormglass/control';
 import { etagOf } from '@stormglass/core';
 import { type Endpoint, queryEndpoint } from '../../http/endpoint.ts';
@@ -38,9 +44,8 @@ let lastSearch = 0;
 
 export const reachRoute = (context: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...getReachRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/reach',
     tag: 'Keys',
     summary: 'The runs, keys and requests that a version of a key may have influenced',
     description:
@@ -50,7 +55,7 @@ export const reachRoute = (context: ServerContext): Endpoint =>
       'history may lack.',
     query: reachQuery,
     isCompressed: true,
-    answers: { 200: { description: 'What the history shows.', schema: reach } },
+    answers: { 200: { description: 'What the history shows.' } },
     problems: ['key-not-found', 'unavailable'],
     handle: async ({ onClose }, { key, etag: asked, direction = 'forward', skip = [] }) => {
       const { cluster, history, runs, nowMs } = context;

@@ -4,9 +4,8 @@
 import {
   problemFor,
   type Replayed,
-  replayBody,
-  replayed,
   REPLAYED_RUNS_DEFAULT,
+  replayRunsRoute,
 } from '@stormglass/contract';
 import { type Past, refusalUnlessSpoken, Replays, type RunRecord } from '@stormglass/control';
 import type { BroughtDefinitions } from '@stormglass/runtime';
@@ -62,18 +61,16 @@ async function newestCallers(
 
 export const replayRoute = (context: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...replayRunsRoute,
     tokenNeeds: 'deploy',
-    path: '/api/v1/replays',
     tag: 'Invocations',
     summary: 'Find out which past runs would have ended differently with a draft',
     description:
       'Each run is executed again on the values, responses, times and UUIDs that it got. ' +
       'Nothing is written or sent, and no run is added to the history. Where something is ' +
       'unknown, the verdict is `cannot`.',
-    body: replayBody,
     isCompressed: true,
-    answers: { 200: { description: 'The verdict of each run.', schema: replayed } },
+    answers: { 200: { description: 'The verdict of each run.' } },
     problems: [
       'invocation-not-found',
       'syntax-error',

@@ -1,7 +1,7 @@
 /**
  * `POST /api/v1/dags/{name}/resume`: ends a wait of the run that has a name.
  */
-import { invocationAccepted, namedResumeBody } from '@stormglass/contract';
+import { resumeNamedRoute } from '@stormglass/contract';
 import { must, runNameOf } from '@stormglass/core';
 import { alreadyResumed } from '@stormglass/runtime';
 import { refuseFailure } from '../../http/answer.ts';
@@ -12,9 +12,8 @@ import type { ServerContext } from './server-context.ts';
 
 export const resumeByNameRoute = ({ noteRuns, invocations }: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...resumeNamedRoute,
     tokenNeeds: 'operate',
-    path: '/api/v1/dags/{name}/resume',
     tag: 'Invocations',
     summary: 'End a wait of the run that has a name',
     description:
@@ -22,9 +21,8 @@ export const resumeByNameRoute = ({ noteRuns, invocations }: ServerContext): End
       'unfinished run of the DAG must have that name. `node` and `value` are the same as ' +
       'when resuming by id.',
     headers: [idempotencyHeader],
-    body: namedResumeBody,
     valuePath: ['value'],
-    answers: { 202: { description: 'The value is durable.', schema: invocationAccepted } },
+    answers: { 202: { description: 'The value is durable.' } },
     problems: [...RESUME_PROBLEMS, 'ambiguous-name'],
     handle: async (input, { name, node, value }) => {
       const address = { dag: input.param('name'), name: must(runNameOf(name), 'it is a name') };

@@ -1,7 +1,7 @@
 /**
  * `POST /api/v1/invocations/{id}/resume`: ends a wait of a run.
  */
-import { invocationAccepted, resumeBody } from '@stormglass/contract';
+import { resumeInvocationRoute } from '@stormglass/contract';
 import { hasWaitAt, type RunRecord, unknownWait } from '@stormglass/control';
 import type { Failure, InvocationId, Result } from '@stormglass/core';
 import { alreadyResumed, type Resume } from '@stormglass/runtime';
@@ -54,9 +54,8 @@ export function answerOfResume(invocation: InvocationId, resumed: Result<string>
 
 export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint =>
   bodyEndpoint({
-    method: 'POST',
+    ...resumeInvocationRoute,
     tokenNeeds: 'operate',
-    path: '/api/v1/invocations/{id}/resume',
     tag: 'Invocations',
     summary: 'End a wait of a run with a value',
     description:
@@ -65,9 +64,8 @@ export const resumeRoute = (context: ServerContext, withRun: WithRun): Endpoint 
       'a loop, a path without a round means the next round that waits. With ' +
       '`Idempotency-Key` the same request, sent again within 24 hours, gets its 202 again.',
     headers: [idempotencyHeader],
-    body: resumeBody,
     valuePath: ['value'],
-    answers: { 202: { description: 'The value is durable.', schema: invocationAccepted } },
+    answers: { 202: { description: 'The value is durable.' } },
     problems: RESUME_PROBLEMS,
     handle: async (input, { node, value }) => {
       const invocation = input.param('id');

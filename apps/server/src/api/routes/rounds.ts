@@ -2,12 +2,13 @@
  * `/api/v1/class/rounds`: everybody buys a tea.
  */
 import {
+  changeRoundRoute,
+  getRoundRoute,
+  getShopRepairsRoute,
+  listRoundsRoute,
+  openRoundRoute,
   roundBody,
-  roundList,
-  roundPatch,
-  roundState,
-  shopRepairs,
-  tapBody,
+  tapRoundRoute,
 } from '@stormglass/contract';
 import { type Round, shown } from '@stormglass/control';
 import { DEFAULT_LEVEL, type Result, succeed } from '@stormglass/core';
@@ -29,10 +30,8 @@ import { dagDetailOf } from './dags.ts';
 import { functionDetailOf } from './functions.ts';
 import type { ServerContext } from './server-context.ts';
 
-const path = '/api/v1/class/rounds';
-const stateAnswer = { description: 'The round, as the caller may see it.', schema: roundState };
+const stateAnswer = { description: 'The round, as the caller may see it.' };
 const common = {
-  path: `${path}/{id}`,
   tag: 'Class',
   needs: 'follow',
   answers: { 200: stateAnswer },
@@ -85,13 +84,11 @@ async function repairsIn(services: SpaceServices): Promise<HttpAnswer> {
 export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly Endpoint[] => [
   bodyEndpoint({
     ...leading,
-    method: 'POST',
-    path,
+    ...openRoundRoute,
     summary: 'Open a round in which everybody may buy a tea',
     description:
       'Closes the previous round and waits for its runs. Installs the example Shop in the ' +
       'class space if it is not there, and sets its stock of tea.',
-    body: roundBody,
     answers: { 201: stateAnswer },
     problems: ['syntax-error', 'unsupported-signature', 'space-full', 'unavailable'],
     handle: (input, body) =>
@@ -101,10 +98,9 @@ export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly En
   }),
   endpoint({
     ...common,
-    method: 'GET',
-    path,
+    ...listRoundsRoute,
     summary: 'List the rounds',
-    answers: { 200: { description: 'Oldest first.', schema: roundList } },
+    answers: { 200: { description: 'Oldest first.' } },
     problems: [],
     handle: ({ caller }) =>
       privateJson(
@@ -114,37 +110,33 @@ export const roundRoutes = (context: ServerContext, rounds: Rounds): readonly En
   }),
   endpoint({
     ...common,
-    method: 'GET',
+    ...getRoundRoute,
     summary: 'A round and what happened to its taps',
     handle: (input) => withRound(rounds, input, succeed),
   }),
   bodyEndpoint({
     ...leading,
-    method: 'PATCH',
+    ...changeRoundRoute,
     summary: 'Close a round',
     description: 'Answers when the runs of all its taps have ended.',
-    body: roundPatch,
     handle: (input) =>
       withRound(rounds, input, (round) => rounds.close(round).then(() => succeed(round))),
   }),
   bodyEndpoint({
     ...common,
-    method: 'PUT',
-    path: `${common.path}/mine`,
+    ...tapRoundRoute,
     summary: 'Buy a tea',
     description:
       'Answers before the run starts. A second tap changes nothing, unless the run of the first has failed.',
-    body: tapBody,
     problems: ['not-found', 'round-closed'],
     handle: (input) => withRound(rounds, input, (round) => rounds.tap(round, input.caller.person)),
   }),
   endpoint({
     ...leading,
-    method: 'GET',
-    path: '/api/v1/class/repairs',
+    ...getShopRepairsRoute,
     action: 'Repairing the shop',
     summary: "The repairs of the class space's shop, as drafts for a round",
-    answers: { 200: { description: 'In the order of Live, without merge.', schema: shopRepairs } },
+    answers: { 200: { description: 'In the order of Live, without merge.' } },
     problems: ['dag-not-found'],
     handle: () => inClassSpace(context.spaces, repairsIn),
   }),

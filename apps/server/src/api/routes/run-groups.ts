@@ -1,7 +1,12 @@
 /**
  * `/api/v1/invocations/groups`: the runs that somebody has to settle, by cause.
  */
-import { invocationList, type RunGroup, runGroupList } from '@stormglass/contract';
+import {
+  listRunGroupsRoute,
+  listRunsOfGroupRoute,
+  type RunGroup,
+  runGroupList,
+} from '@stormglass/contract';
 import { type Catalog, type CountedGroup, LISTED_LENGTH_MAX } from '@stormglass/control';
 import * as z from 'zod';
 import { jsonText } from '../../http/answer.ts';
@@ -12,7 +17,6 @@ import { statusText } from './run-text.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Invocations';
-const path = '/api/v1/invocations/groups';
 
 const choice = {
   /** Leaves out the runs that a handler has taken on, and the calls that the platform has refused. */
@@ -47,16 +51,15 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
   const { catalog, runs } = context;
   return [
     queryEndpoint({
-      method: 'GET',
+      ...listRunGroupsRoute,
       tokenNeeds: 'read',
-      path,
       tag,
       summary: 'Count the invocations that wait with a prompt or have failed, by cause',
       description: 'Drafts, dry runs, and failures that were retried or dismissed are left out.',
       query: groupsQuery,
       hasFilters: true,
       isCompressed: true,
-      answers: { 200: { description: 'The groups, and their totals.', schema: runGroupList } },
+      answers: { 200: { description: 'The groups, and their totals.' } },
       problems: [],
       handle: async (_input, { limit, needsPerson, with: added, ...names }) => {
         const { groups, ...totals } = await runs.groups.count(await targetFilters(context, names), {
@@ -69,16 +72,15 @@ export function runGroupRoutes(context: ServerContext): readonly Endpoint[] {
       },
     }),
     queryEndpoint({
-      method: 'GET',
+      ...listRunsOfGroupRoute,
       tokenNeeds: 'read',
-      path: `${path}/{group}`,
       tag,
       summary: 'The invocations of a group, oldest first',
       description:
         'A group whose invocations are all settled is empty, and so is an unknown group.',
       query: pageQuery.extend(choice),
       isCompressed: true,
-      answers: { 200: { description: 'One page.', schema: invocationList } },
+      answers: { 200: { description: 'One page.' } },
       problems: [],
       handle: async ({ param }, { cursor = 0, limit, needsPerson, with: added }) => {
         const options = { needsPerson, with: added };

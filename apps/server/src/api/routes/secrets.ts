@@ -2,11 +2,12 @@
  * `/api/v1/outbound-hosts` and `/api/v1/secrets`: where functions may send requests, and with what.
  */
 import {
-  outboundHostList,
-  outboundHostsBody,
-  secretBody,
-  secretDetail,
-  secretList,
+  deleteSecretRoute,
+  getOutboundHostsRoute,
+  getSecretRoute,
+  listSecretsRoute,
+  putOutboundHostsRoute,
+  putSecretRoute,
 } from '@stormglass/contract';
 import { invalidName, shown } from '@stormglass/control';
 import { NAME_PATTERN } from '@stormglass/core';
@@ -25,8 +26,6 @@ import { problemFor } from '../../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Outbound hosts and secrets';
-const HOSTS_PATH = '/api/v1/outbound-hosts';
-const SECRET_PATH = '/api/v1/secrets/{name}';
 const A_HOST =
   'expected a host such as api.pay.example, *.chat.example or 127.0.0.1:8080, without scheme and path';
 
@@ -56,32 +55,24 @@ const listOf = (list: ServerContext['outboundHosts']) => ({
 
 export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly Endpoint[] => [
   endpoint({
-    method: 'GET',
+    ...getOutboundHostsRoute,
     tokenNeeds: 'read',
-    path: HOSTS_PATH,
     tag,
     summary: 'List the hosts that functions may call',
     description: 'Every space but `main` may also call the hosts of `class`.',
-    answers: { 200: { description: "The space's own hosts.", schema: outboundHostList } },
+    answers: { 200: { description: "The space's own hosts." } },
     problems: [],
     handle: () => json(200, listOf(outboundHosts)),
   }),
   bodyEndpoint({
-    method: 'PUT',
-    path: HOSTS_PATH,
+    ...putOutboundHostsRoute,
     needs: 'owner',
     action: 'Changing the outbound hosts',
     tag,
     summary: 'Replace the hosts that functions may call',
     description:
       'A loopback, private or link-local address is allowed only if it is listed explicitly.',
-    body: outboundHostsBody,
-    answers: {
-      200: {
-        description: 'The list, with its hosts normalized as in URLs.',
-        schema: outboundHostList,
-      },
-    },
+    answers: { 200: { description: 'The list, with its hosts normalized as in URLs.' } },
     problems: [],
     handle: (_input, body) =>
       withHosts(body.hosts, { isQuoted: true }, async (hosts) => {
@@ -101,19 +92,17 @@ export const outboundHostRoutes = ({ outboundHosts }: ServerContext): readonly E
 
 const putSecret = ({ secrets }: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'PUT',
+    ...putSecretRoute,
     tokenNeeds: 'deploy',
-    path: SECRET_PATH,
     tag,
     summary: 'Store or replace a secret',
     description:
       'The value is encrypted, and no operation returns it. With `readable`, functions get it.',
-    body: secretBody,
     hasSecretBody: true,
     headers: existenceHeaders,
     answers: {
-      201: { description: 'New.', schema: secretDetail },
-      200: { description: 'Replaced.', schema: secretDetail },
+      201: { description: 'New.' },
+      200: { description: 'Replaced.' },
     },
     problems: ['invalid-name', 'version-conflict'],
     handle: (input, { value, hosts: given, readable = false }) => {
@@ -140,22 +129,20 @@ const putSecret = ({ secrets }: ServerContext): Endpoint =>
 export const secretRoutes = (context: ServerContext): readonly Endpoint[] => [
   putSecret(context),
   endpoint({
-    method: 'GET',
+    ...listSecretsRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/secrets',
     tag,
     summary: 'List the secrets',
-    answers: { 200: { description: 'By name, without their values.', schema: secretList } },
+    answers: { 200: { description: 'By name, without their values.' } },
     problems: [],
     handle: () => json(200, { secrets: context.secrets.all() }),
   }),
   endpoint({
-    method: 'GET',
+    ...getSecretRoute,
     tokenNeeds: 'read',
-    path: SECRET_PATH,
     tag,
     summary: "Get a secret's hosts",
-    answers: { 200: { description: 'Without its value.', schema: secretDetail } },
+    answers: { 200: { description: 'Without its value.' } },
     problems: ['secret-not-found'],
     handle: ({ param }) => {
       const secret = context.secrets.get(param('name'));
@@ -163,9 +150,8 @@ export const secretRoutes = (context: ServerContext): readonly Endpoint[] => [
     },
   }),
   endpoint({
-    method: 'DELETE',
+    ...deleteSecretRoute,
     tokenNeeds: 'deploy',
-    path: SECRET_PATH,
     tag,
     summary: 'Delete a secret',
     answers: { 204: { description: 'No machine uses the secret any more.' } },

@@ -1,21 +1,14 @@
 /**
  * `/api/v1/sign-in`: a cookie for a secret, because a page cannot put a header on a WebSocket.
  */
-import {
-  personDetail,
-  signInBody,
-  signInOptions,
-  signInPreview,
-  signInPreviewBody,
-} from '@stormglass/contract';
+import { getSignInOptionsRoute, previewSignInRoute, signInRoute } from '@stormglass/contract';
 import { cookieHeader } from '../../access/sign-in-cookie.ts';
 import { detailOf } from '../../access/sign-ins.ts';
 import type { Classroom } from '../../class/classroom/classroom.ts';
 import { privateJson, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 
-const path = '/api/v1/sign-in';
-const common = { path, tag: 'Signing in', needs: 'nothing' } as const;
+const common = { tag: 'Signing in', needs: 'nothing' } as const;
 const problems = ['wrong-secret', 'class-full', 'invitation-over', 'too-many-tries'] as const;
 
 export function signInRoutes({
@@ -28,12 +21,11 @@ export function signInRoutes({
   return [
     bodyEndpoint({
       ...common,
-      method: 'POST',
+      ...signInRoute,
       summary: 'Sign in with a code, a link or the token',
       description:
         'Sets a cookie that HTTP and WebSocket accept until `until`. A server without a token sets none.',
-      body: signInBody,
-      answers: { 201: { description: 'Signed in.', schema: personDetail } },
+      answers: { 201: { description: 'Signed in.' } },
       problems,
       handle: async ({ headers }, { name, ...credentials }) => {
         reachability.noteForwarded(headers);
@@ -49,9 +41,9 @@ export function signInRoutes({
     }),
     endpoint({
       ...common,
-      method: 'GET',
+      ...getSignInOptionsRoute,
       summary: 'Whether to ask for a code',
-      answers: { 200: { description: 'Whether an invitation is open.', schema: signInOptions } },
+      answers: { 200: { description: 'Whether an invitation is open.' } },
       problems: [],
       handle: () =>
         privateJson(200, {
@@ -61,12 +53,10 @@ export function signInRoutes({
     }),
     bodyEndpoint({
       ...common,
-      method: 'POST',
-      path: `${path}/preview`,
+      ...previewSignInRoute,
       summary: 'Check what access a secret gives',
       description: 'Does not use up a place or a link. A wrong secret counts as a wrong try.',
-      body: signInPreviewBody,
-      answers: { 200: { description: 'The class.', schema: signInPreview } },
+      answers: { 200: { description: 'The class.' } },
       problems,
       handle: ({ headers }, credentials) => {
         const decision = admission.decide(credentials, headers);

@@ -2,14 +2,15 @@
  * `/api/v1/spaces`: the directory of spaces.
  */
 import {
-  candidateList,
+  deleteSpaceRoute,
+  getSpaceRoute,
   hasRole,
+  listCandidatesRoute,
+  listSpacesRoute,
   type PersonDetail,
+  putSpaceRoute,
   type SpaceBody,
-  spaceBody,
-  spaceDetail,
   type SpaceDetail,
-  spaceList,
 } from '@stormglass/contract';
 import { shown, type SignIn } from '@stormglass/control';
 import { isSpaceId } from '@stormglass/core';
@@ -24,7 +25,7 @@ import { refusalOf } from '../../spaces/space-rights.ts';
 import type { Space } from '../../spaces/space.ts';
 import type { ServerContext } from './server-context.ts';
 
-const common = { tag: 'Spaces', path: '/api/v1/spaces/{space}', needs: 'follow' } as const;
+const common = { tag: 'Spaces', needs: 'follow' } as const;
 const managing = { ...common, spacesNeed: 'edit' } as const;
 
 const MAIN_IS_FIXED = refuse(
@@ -159,11 +160,10 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
   return [
     endpoint({
       ...common,
-      method: 'GET',
+      ...listSpacesRoute,
       tokenNeeds: 'read',
-      path: '/api/v1/spaces',
       summary: 'The spaces that the caller may read',
-      answers: { 200: { description: 'All of those spaces.', schema: spaceList } },
+      answers: { 200: { description: 'All of those spaces.' } },
       problems: [],
       handle: async ({ caller }) => {
         const readable = spaces
@@ -180,10 +180,10 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     endpoint({
       ...common,
-      method: 'GET',
+      ...getSpaceRoute,
       tokenNeeds: 'read',
       summary: 'One space, and how much it holds',
-      answers: { 200: { description: 'The space.', schema: spaceDetail } },
+      answers: { 200: { description: 'The space.' } },
       problems: ['role-needed', 'space-not-found'],
       handle: ({ caller, param }) => {
         const found = spaces.admit(caller, param('space'), 'read');
@@ -192,10 +192,9 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     endpoint({
       ...managing,
-      method: 'GET',
-      path: `${common.path}/candidates`,
+      ...listCandidatesRoute,
       summary: 'The people who can be added to a space, and those who were',
-      answers: { 200: { description: 'Their ids and names.', schema: candidateList } },
+      answers: { 200: { description: 'Their ids and names.' } },
       problems: ['role-needed', 'space-not-found'],
       handle: ({ caller, param }) => {
         const found = spaces.admit(caller, param('space'), 'manage');
@@ -216,13 +215,12 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     bodyEndpoint({
       ...managing,
-      method: 'PUT',
+      ...putSpaceRoute,
       summary: 'Create a space, or change its title or its people',
       headers: existenceHeaders,
-      body: spaceBody,
       answers: {
-        201: { description: 'New.', schema: spaceDetail },
-        200: { description: 'Changed.', schema: spaceDetail },
+        201: { description: 'New.' },
+        200: { description: 'Changed.' },
       },
       problems: [
         'role-needed',
@@ -235,7 +233,7 @@ export function spaceRoutes(context: ServerContext): readonly Endpoint[] {
     }),
     endpoint({
       ...managing,
-      method: 'DELETE',
+      ...deleteSpaceRoute,
       summary: 'Delete a space with its functions, DAGs, keys and runs',
       description: "The class space and a person's own space start again empty.",
       headers: existenceHeaders,

@@ -1,13 +1,13 @@
 /**
  * `/api/v1/tokens`: named tokens with roles.
  */
-import { tokenBody, tokenCreated, tokenList } from '@stormglass/contract';
+import { createTokenRoute, deleteTokenRoute, listTokensRoute } from '@stormglass/contract';
 import { answerResult, NO_CONTENT, privateJson, refuse } from '../../http/answer.ts';
 import { bodyEndpoint, endpoint, type Endpoint } from '../../http/endpoint.ts';
 import { problemFor } from '../../http/problem-document.ts';
 import type { ServerContext } from './server-context.ts';
 
-const common = { path: '/api/v1/tokens', tag: 'Signing in', action: 'Managing tokens' } as const;
+const common = { tag: 'Signing in', action: 'Managing tokens' } as const;
 
 const NO_OWNER =
   'This server has no token, so everybody who can reach it is its owner, and a role would ' +
@@ -18,12 +18,11 @@ export const tokenRoutes = ({
 }: ServerContext): readonly Endpoint[] => [
   bodyEndpoint({
     ...common,
-    method: 'POST',
+    ...createTokenRoute,
     summary: 'Create a named token',
     description: 'The token works as a bearer token and at sign-in, for the space `main`.',
-    body: tokenBody,
     answers: {
-      201: { description: 'The `secret` is returned only in this response.', schema: tokenCreated },
+      201: { description: 'The `secret` is returned only in this response.' },
     },
     problems: ['name-taken', 'unavailable'],
     handle: async (_input, body) =>
@@ -33,16 +32,15 @@ export const tokenRoutes = ({
   }),
   endpoint({
     ...common,
-    method: 'GET',
+    ...listTokensRoute,
     summary: 'List the named tokens',
-    answers: { 200: { description: 'By name, without their secrets.', schema: tokenList } },
+    answers: { 200: { description: 'By name, without their secrets.' } },
     problems: [],
     handle: () => privateJson(200, { tokens: tokens.list() }),
   }),
   endpoint({
     ...common,
-    method: 'DELETE',
-    path: `${common.path}/{name}`,
+    ...deleteTokenRoute,
     summary: 'End a named token, with its cookies and its open connections',
     answers: { 204: { description: 'No machine accepts the token any more.' } },
     problems: ['token-not-found'],

@@ -2,10 +2,11 @@
  * The figures of recent runs: `GET /api/v1/traffic`, and the `traffic` of one DAG or function.
  */
 import {
-  dagTraffic,
+  getDagTrafficRoute,
+  getFunctionTrafficRoute,
+  getTrafficRoute,
   TRAFFIC_SECONDS_DEFAULT,
   TRAFFIC_SECONDS_MAX,
-  trafficOverview,
   trafficSelection,
 } from '@stormglass/contract';
 import * as z from 'zod';
@@ -37,12 +38,12 @@ const dagTrafficQuery = trafficQuery.extend({
 
 const ROUTES = {
   dag: {
-    path: '/api/v1/dags/{name}/traffic',
+    ...getDagTrafficRoute,
     tag: 'DAGs',
     summary: 'Count the recent runs of a DAG, by second, node, edge and key',
   },
   function: {
-    path: '/api/v1/functions/{name}/traffic',
+    ...getFunctionTrafficRoute,
     tag: 'Functions',
     summary: 'Count the recent direct runs of a function, as if it were a DAG with one node',
   },
@@ -50,15 +51,14 @@ const ROUTES = {
 
 export const trafficRoute = ({ traffic }: ServerContext, kind: 'dag' | 'function'): Endpoint =>
   queryEndpoint({
-    method: 'GET',
-    tokenNeeds: 'read',
     ...ROUTES[kind],
+    tokenNeeds: 'read',
     description:
       '`runs`, `failed` and `p95Ms` count every run. The other figures need traces, and above 200 runs ' +
       'a second they are estimated from the `judged` runs.',
     query: dagTrafficQuery,
     isCompressed: true,
-    answers: { 200: { description: 'The figures.', schema: dagTraffic } },
+    answers: { 200: { description: 'The figures.' } },
     problems: [`${kind}-not-found`, 'unavailable'],
     handle: async ({ param }, query) => {
       const watch = { ...query, ...(kind === 'function' && { kind }), dag: param('name') };
@@ -69,9 +69,8 @@ export const trafficRoute = ({ traffic }: ServerContext, kind: 'dag' | 'function
 
 export const trafficOverviewRoute = ({ traffic, triggers }: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...getTrafficRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/traffic',
     tag: 'Invocations',
     summary: 'Count the recent runs of every DAG, function and trigger',
     description:
@@ -80,7 +79,7 @@ export const trafficOverviewRoute = ({ traffic, triggers }: ServerContext): Endp
       'the `judged` runs.',
     query: trafficQuery,
     isCompressed: true,
-    answers: { 200: { description: 'The figures.', schema: trafficOverview } },
+    answers: { 200: { description: 'The figures.' } },
     problems: ['unavailable'],
     handle: async (_request, { seconds }) => {
       const read = await traffic.overview(

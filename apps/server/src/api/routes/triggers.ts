@@ -1,7 +1,12 @@
 /**
  * `/api/v1/triggers`: HTTP endpoints and schedules.
  */
-import { triggerBody, triggerDetail, triggerList } from '@stormglass/contract';
+import {
+  deleteTriggerRoute,
+  getTriggerRoute,
+  listTriggersRoute,
+  putTriggerRoute,
+} from '@stormglass/contract';
 import {
   refusalOfDeclarations,
   isRecord,
@@ -26,7 +31,6 @@ import {
 import type { ServerContext } from './server-context.ts';
 
 const tag = 'Triggers';
-const path = '/api/v1/triggers/{name}';
 
 const detailOf = (
   { triggers, endpoints }: ServerContext,
@@ -66,9 +70,8 @@ function argumentsIn(rawBody: unknown): Record<string, unknown> | undefined {
 
 const putTrigger = (context: ServerContext): Endpoint =>
   bodyEndpoint({
-    method: 'PUT',
+    ...putTriggerRoute,
     tokenNeeds: 'deploy',
-    path,
     tag,
     summary: 'Create or replace a trigger',
     description:
@@ -76,12 +79,11 @@ const putTrigger = (context: ServerContext): Endpoint =>
       'when a `key` with its prefix changes, or after a `failure` that needs attention. ' +
       'The first endpoint opens `ENDPOINTS_PORT`.',
     headers: preconditionHeaders,
-    body: triggerBody,
     migrate: migrateBody,
     valuePath: ['arguments', '*'],
     answers: {
-      201: { description: 'New.', schema: triggerDetail },
-      200: { description: 'Replaced.', schema: triggerDetail },
+      201: { description: 'New.' },
+      200: { description: 'Replaced.' },
     },
     problems: [
       'invalid-name',
@@ -116,13 +118,12 @@ const putTrigger = (context: ServerContext): Endpoint =>
 export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
   putTrigger(context),
   endpoint({
-    method: 'GET',
+    ...listTriggersRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/triggers',
     tag,
     summary: 'List the triggers',
     isCompressed: true,
-    answers: { 200: { description: 'All triggers, sorted by name.', schema: triggerList } },
+    answers: { 200: { description: 'All triggers, sorted by name.' } },
     problems: [],
     handle: async ({ headers }) => {
       const details = await mapInSlices(turns, context.triggers.all(), (trigger) =>
@@ -132,20 +133,18 @@ export const triggerRoutes = (context: ServerContext): readonly Endpoint[] => [
     },
   }),
   endpoint({
-    method: 'GET',
+    ...getTriggerRoute,
     tokenNeeds: 'read',
-    path,
     tag,
     summary: 'One trigger',
     headers: [revalidationHeader],
-    answers: { 200: { description: 'With `ETag`.', schema: triggerDetail }, ...NOT_MODIFIED },
+    answers: { 200: { description: 'With `ETag`.' }, ...NOT_MODIFIED },
     problems: ['trigger-not-found'],
     handle: (input) => read(context, input),
   }),
   endpoint({
-    method: 'DELETE',
+    ...deleteTriggerRoute,
     tokenNeeds: 'deploy',
-    path,
     tag,
     summary: 'Delete a trigger',
     description: 'Its runs stay in the history.',

@@ -1,7 +1,7 @@
 /**
  * `GET /api/v1/usage`: the keys and bytes below a prefix. No sum is kept for a prefix, so the keys are read.
  */
-import { keyUsage, type KeyUsage } from '@stormglass/contract';
+import { getUsageRoute, type KeyUsage } from '@stormglass/contract';
 import { encodedBytes, type Key, KEY_LENGTH_MAX } from '@stormglass/core';
 import * as z from 'zod';
 import { json } from '../../http/answer.ts';
@@ -20,9 +20,8 @@ function groupOf(key: Key, prefix: string): string {
 
 export const usageRoute = ({ cluster, nowMs }: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...getUsageRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/usage',
     on: 'any',
     tag: 'Keys',
     summary: 'The keys and bytes below a prefix, grouped up to the next `:` or `/`',
@@ -33,7 +32,7 @@ export const usageRoute = ({ cluster, nowMs }: ServerContext): Endpoint =>
       cursor: keyPageQuery.shape.cursor,
     }),
     hasFilters: true,
-    answers: { 200: { description: 'The sums.', schema: keyUsage } },
+    answers: { 200: { description: 'The sums.' } },
     problems: ['unavailable'],
     handle: async (_input, { prefix, cursor }) => {
       const untilMs = nowMs() + COUNTING_MS_MAX;

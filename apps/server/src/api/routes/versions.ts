@@ -1,7 +1,7 @@
 /**
  * The versions of DAGs and functions, also of deleted ones.
  */
-import { deletedList, functionArtifact, versionList, type VersionList } from '@stormglass/contract';
+import { getFunctionArtifactRoute, listDeletedRoute, type VersionList } from '@stormglass/contract';
 import {
   type Definition,
   type DefinitionKind,
@@ -63,11 +63,10 @@ function noSuchVersion(
   return refuse(problemFor('version-not-found', detail, { [kind]: name }));
 }
 
-export const artifactRoute = ({ definitions, path, tag }: Resource<FunctionDefinition>): Endpoint =>
+export const artifactRoute = ({ definitions, tag }: Resource<FunctionDefinition>): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...getFunctionArtifactRoute,
     tokenNeeds: 'read',
-    path: `${path}/artifact`,
     tag,
     summary: 'The code that runs for a function with imports',
     description: 'A function that imports nothing runs as it is written, and has no artifact.',
@@ -75,12 +74,7 @@ export const artifactRoute = ({ definitions, path, tag }: Resource<FunctionDefin
       version: z.string().optional().describe('The newest by default.'),
     }),
     isCompressed: true,
-    answers: {
-      200: {
-        description: 'The code in the form that a Lab experiment includes.',
-        schema: functionArtifact,
-      },
-    },
+    answers: { 200: { description: 'The code in the form that a Lab experiment includes.' } },
     problems: ['function-not-found', 'version-not-found', 'not-found'],
     handle: ({ param }, { deleted, version }) =>
       withNewest(definitions, param('name'), deleted, async (newest, isDeleted) => {
@@ -100,21 +94,20 @@ export const artifactRoute = ({ definitions, path, tag }: Resource<FunctionDefin
 
 export function versionRoutes<T extends Definition>(
   { history, runs }: ServerContext,
-  { definitions, path, tag, schema, detailOf }: Resource<T>,
+  { definitions, routes, tag, detailOf }: Resource<T>,
 ): readonly Endpoint[] {
   const { kind } = definitions;
   return [
     queryEndpoint({
-      method: 'GET',
+      ...routes.versions,
       tokenNeeds: 'read',
-      path: `${path}/versions`,
       tag,
       summary: `The versions of a ${NOUNS[kind]}, newest first`,
       description:
         'Works even after a delete. Consecutive identical versions form one entry, from ' +
         '`firstVersion` to `version`.',
       query: pageQuery.extend(deletedQuery.shape),
-      answers: { 200: { description: 'One page.', schema: versionList } },
+      answers: { 200: { description: 'One page.' } },
       problems: [`${kind}-not-found`],
       handle: ({ param }, { cursor = Infinity, limit, deleted }) =>
         withNewest(definitions, param('name'), deleted, async (newest, isDeleted) => {
@@ -140,15 +133,14 @@ export function versionRoutes<T extends Definition>(
         }),
     }),
     queryEndpoint({
-      method: 'GET',
+      ...routes.version,
       tokenNeeds: 'read',
-      path: `${path}/versions/{version}`,
       tag,
       summary: `A ${NOUNS[kind]} as it was; PUT it to restore it`,
       description:
         'A deleted definition is restored with its versions and runs if the `PUT` has this `etag`.',
       query: deletedQuery,
-      answers: { 200: { description: 'That version.', schema } },
+      answers: { 200: { description: 'That version.' } },
       problems: [`${kind}-not-found`, 'version-not-found'],
       handle: ({ param }, { deleted }) =>
         withNewest(definitions, param('name'), deleted, async (newest) => {
@@ -167,13 +159,12 @@ export function versionRoutes<T extends Definition>(
 
 export const deletedRoute = ({ catalog }: ServerContext): Endpoint =>
   queryEndpoint({
-    method: 'GET',
+    ...listDeletedRoute,
     tokenNeeds: 'read',
-    path: '/api/v1/deleted',
     tag: 'DAGs',
     summary: 'The deleted DAGs and functions that can be restored, by name',
     query: pageQuery,
-    answers: { 200: { description: 'One page.', schema: deletedList } },
+    answers: { 200: { description: 'One page.' } },
     problems: [],
     handle: async (_input, { cursor = 0, limit }) => {
       const byKind = await Promise.all(
