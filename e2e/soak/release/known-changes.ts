@@ -15,6 +15,12 @@ const STATE_THE_FORM = 'State its `form`';
 
 export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
+    file: 'docs/guides/python.md',
+    was: '{"prices": ref("prices")}',
+    now: 'references={"prices": "prices"}',
+    documented: 'Name the key in `references`.',
+  },
+  {
     file: 'docs/start/tutorial.md',
     was: '"consistency": "lww", "attempts": 1',
     now: '"consistency": "serializable", "attempts": 1',
