@@ -13,7 +13,11 @@ import { functionStoreOf } from '../../base/document/function-store.ts';
 import { unlessChanged } from '../../base/ui/unchanged.ts';
 import { Sketch } from './sketch.ts';
 
-let last: { readonly key: readonly unknown[]; readonly sketch: Sketch } | undefined;
+/** By document, since each key of a typed text begins with the document from before that text. */
+const sketches = new WeakMap<
+  DagDocument,
+  { readonly key: readonly unknown[]; readonly sketch: Sketch }
+>();
 
 /** Every part of the editor asks after each edit, and gets the same object. */
 function sketchOf(
@@ -21,10 +25,12 @@ function sketchOf(
   callees: Callees | undefined,
   functions: NonNullable<Program['functions']>,
 ): Sketch {
-  const key = [document, callees, ...functions.flatMap(({ name, source }) => [name, source])];
-  if (last === undefined || !shallow(last.key, key))
-    last = { key, sketch: new Sketch(document, callees, functions) };
-  return last.sketch;
+  const key = [callees, ...functions.flatMap(({ name, source }) => [name, source])];
+  const known = sketches.get(document);
+  if (known !== undefined && shallow(known.key, key)) return known.sketch;
+  const sketch = new Sketch(document, callees, functions);
+  sketches.set(document, { key, sketch });
+  return sketch;
 }
 
 const sourcesByState = new WeakMap<object, ReturnType<typeof blockSourcesOf>>();

@@ -90,6 +90,7 @@ function carry(chip: Chip, source: HTMLElement, from: Point): void {
     clearInterval(scrolling);
     if (carried === undefined) return;
     carried.remove();
+    document.body.removeAttribute('data-carrying');
     hover(undefined);
     pointAt(undefined);
     // A drag that ends on its source is no click.
@@ -100,6 +101,7 @@ function carry(chip: Chip, source: HTMLElement, from: Point): void {
   function move({ clientX: x, clientY: y }: PointerEvent) {
     if (carried === undefined && Math.hypot(x - from.x, y - from.y) < START_PX) return;
     carried ??= document.body.appendChild(carriedOf(source));
+    document.body.toggleAttribute('data-carrying', true);
     carried.style.left = `${x}px`;
     carried.style.top = `${y}px`;
     pointAt(chip);

@@ -88,7 +88,9 @@ export function pathsOf(
   rollbacks = ROLLS_BACK,
 ): Paths {
   const { nodes, edges, outputs, intents } = document;
-  const key = [nodes, edges, outputs, intents, callees, ...Object.values(rollbacks)];
+  // Some callers pass an object with further fields.
+  const { rollbackOn4xx, rollbackOn5xx, failsOn4xx } = rollbacks;
+  const key = [nodes, edges, outputs, intents, callees, rollbackOn4xx, rollbackOn5xx, failsOn4xx];
   if (last === undefined || !shallow(last.key, key))
     last = { key, paths: analyse(document, callees, rollbacks) };
   return last.paths;

@@ -47,7 +47,7 @@ function FieldChoices({ card, chip, holders, isUrl, onChange, slotFor }: Choosin
   const { else: standIn, leaveOut, onlyIf, orFail, ...bare } = chip;
   const { groups, about, offer } = useCardFields(card);
   const isUndecided = orFail !== true && about(chip).mayBeMissing;
-  const others = groups
+  const others = groups()
     .flatMap(({ isUsable, fields }) => (isUsable ? fields : []))
     .filter((one) => chipId(one.chip) !== chipId(chip));
   const ways = {

@@ -237,7 +237,7 @@ export function FieldColumn({ card: id }: { readonly card: string }) {
   useEffect(() => zoneStore.setState({ zone }), [zone]);
   if (card === undefined) return null;
   const listed = (isUsable: boolean) =>
-    groups
+    groups()
       .filter((group) => group.isUsable === isUsable)
       .map((group) => <Fields key={group.source} card={card} group={group} />);
   return (

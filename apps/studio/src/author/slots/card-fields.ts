@@ -31,7 +31,8 @@ export interface AboutChip {
 }
 
 export interface CardFields {
-  readonly groups: readonly FieldGroup[];
+  /** Looks at every card, so call it only to show the groups. */
+  readonly groups: () => readonly FieldGroup[];
   readonly about: (chip: Chip) => AboutChip;
   /** The chip that a slot takes for a field, with *or else* if a run can lack it. */
   readonly offer: (chip: Chip, holders?: readonly Chip[]) => Chip;
@@ -51,7 +52,7 @@ function fieldsOf(
   id: string,
   zone: string | undefined,
 ): CardFields {
-  const groups = fieldGroupsOf(sketch, preview, id, zone);
+  let groups: readonly FieldGroup[] | undefined;
   const faults = faultsOf(sketch).filter((fault) => fault.card === id);
   const faultOf = (chip: Chip): string | undefined =>
     faults
@@ -60,7 +61,7 @@ function fieldsOf(
       .replaceAll('`', '');
 
   return {
-    groups,
+    groups: () => (groups ??= fieldGroupsOf(sketch, preview, id, zone)),
     about(chip) {
       const { name, look } = chipNameOf(chip, sketch.program);
       const [source, token] = [sourceText(chip), '$token' in chip && heldToken(chip.$token)];

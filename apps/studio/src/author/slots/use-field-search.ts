@@ -21,7 +21,7 @@ export function useFieldSearch({ card, text, mode, takes, onPick }: Searching) {
   const secrets = useSecrets(takes?.({ $secret: '' }) === true) ?? [];
   const query = search && text.slice(...search.span).replace(/^[{｛]/u, '');
   const others = secrets.map(({ name }) => ({ name, chip: { $secret: name } }));
-  const found = (query === undefined ? [] : findFields(groups, query, others)).filter(
+  const found = (query === undefined ? [] : findFields(groups(), query, others)).filter(
     ({ chip }) => takes?.(chip) !== false,
   );
   const active = Math.min(search?.active ?? 0, found.length - 1);

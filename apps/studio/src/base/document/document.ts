@@ -130,10 +130,12 @@ export function nodeBody(node: DagNode): DagNode {
   });
 }
 
+/** Copies the fields, since deleting some would make the object slow. */
 function withoutUndefined<T extends object>(fields: T): T {
-  for (const [name, value] of Object.entries(fields))
-    if (value === undefined) Reflect.deleteProperty(fields, name);
-  return fields;
+  const defined: Partial<T> = {};
+  for (const name in fields) if (fields[name] !== undefined) defined[name] = fields[name];
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- only optional fields are `undefined`
+  return defined as T;
 }
 
 export function toDagBody(document: DagDocument): DagBody {
@@ -153,16 +155,22 @@ export function toDagBody(document: DagDocument): DagBody {
   };
 }
 
-const bodyText = (document: DagDocument): string => {
-  const { layout, ...rest } = toDagBody(document);
+/** Many parts of the editor ask after each edit whether there is a draft. */
+const bodyTexts = new WeakMap<DagDocument, string>();
+
+function bodyTextOf(document: DagDocument): string {
+  const known = bodyTexts.get(document);
+  if (known !== undefined) return known;
+  const { layout, ...rest } = toDagBody({ ...document, consistency: levelOf(document) });
   const places = Object.entries(layout ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  return JSON.stringify([rest, places]);
-};
+  const text = JSON.stringify([rest, places]);
+  bodyTexts.set(document, text);
+  return text;
+}
 
 /** Whether saving one would write the same as saving the other. */
 export const sameDocument = (a: DagDocument, b: DagDocument): boolean =>
-  a === b ||
-  bodyText({ ...a, consistency: levelOf(a) }) === bodyText({ ...b, consistency: levelOf(b) });
+  a === b || bodyTextOf(a) === bodyTextOf(b);
 
 /** The level of every run whose caller names none. */
 export const levelOf = ({ consistency }: Pick<DagDocument, 'consistency'>): ConsistencyLevel =>
