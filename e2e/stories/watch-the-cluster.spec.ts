@@ -8,6 +8,7 @@ test('a damaged key is named, a key gets a replica, the store is compacted, and 
   api,
   ownServer,
   page,
+  studio,
 }) => {
   const place = (name: string) =>
     page.getByRole('navigation', { name: 'Places' }).getByRole('link', { name });
@@ -39,9 +40,17 @@ test('a damaged key is named, a key gets a replica, the store is compacted, and 
   await expect(page.getByRole('region', { name: 'What happened' })).toContainText('was compacted');
   await expectAccessible(page, 'nodes');
 
+  await studio.killWorker('w1');
+  await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
+    /w1 ended.*replaced.*Of the runs in progress, none started again\./u,
+  );
+
   await place('Scaling').click();
   await page.getByRole('button', { name: 'Change…' }).click();
   await page.getByLabel('Limit in ms').fill('60');
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toContainText('Discard what you have typed?');
+  await confirm('Keep editing');
   await confirm('Save');
   await expect(page.getByRole('region', { name: 'Settings' })).toContainText('within 60 ms');
 });
