@@ -674,12 +674,12 @@ export {
   REPLAYED_RUNS_DEFAULT,
   type ReplayedRun,
   type ReplayReason,
+  compareInvocationsRoute,
   replayRunsRoute,
 } from './http/across-runs.ts';
 export {
   type ComparedRow,
   type ComparedSide,
-  compareInvocationsRoute,
   type RunComparison,
 } from './events/run-comparison.ts';
 export { compareRuns } from './events/compare-runs.ts';

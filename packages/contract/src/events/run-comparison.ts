@@ -2,7 +2,6 @@
  * The rows in which two runs are compared (docs/reference/across-runs.md#compare).
  */
 import * as z from 'zod';
-import { route } from '../http/route.ts';
 import { versionVector } from '../values/version-vector.ts';
 
 /** One run's side of a row of a comparison. */
@@ -56,5 +55,3 @@ export const runComparison = z.object({
   first: z.number().nullable(),
 });
 export type RunComparison = z.infer<typeof runComparison>;
-
-export const compareInvocationsRoute = route('GET', '/invocations/{id}/comparison', runComparison);

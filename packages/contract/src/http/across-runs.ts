@@ -164,5 +164,6 @@ const reach = z.object({
 });
 export type Reach = z.infer<typeof reach>;
 
+export const compareInvocationsRoute = route('GET', '/invocations/{id}/comparison', runComparison);
 export const getReachRoute = route('GET', '/reach', reach);
 export const replayRunsRoute = route('POST', '/replays', replayed, replayBody);

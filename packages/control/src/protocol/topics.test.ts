@@ -19,7 +19,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   27: 'bda55185',
   28: 'b7a89666',
   29: '5baa27a2',
-  30: '19214586',
+  30: 'c574275a',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>

@@ -11,7 +11,7 @@ import {
   getRecordedResponseRoute,
   getTraceRoute,
   getWaitsRoute,
-  invocationPatch,
+  type invocationPatch,
 } from '@stormglass/contract';
 import {
   boundReached,
