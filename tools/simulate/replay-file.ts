@@ -22,7 +22,7 @@ export async function replayFile(path: string, options: SweepOptions): Promise<n
   // npm runs scripts in the root of the repository, wherever they were called.
   const called = resolve(process.env['INIT_CWD'] ?? '', path);
   try {
-    const decoded = decodeJsonFile(readFileSync(existsSync(called) ? called : path), TextDecoder);
+    const decoded = decodeJsonFile(readFileSync(existsSync(called) ? called : path));
     if (decoded.ok) return await replayText(decoded.text, options);
     process.stderr.write(`${path} ${decoded.reason}\n`);
   } catch (error) {

@@ -22,7 +22,7 @@ function report(path: string): number {
   // npm runs scripts in the root of the repository, wherever they were called.
   const from = process.env['INIT_CWD'] ?? process.cwd();
   try {
-    const decoded = decodeJsonFile(readFileSync(resolve(from, path)), TextDecoder);
+    const decoded = decodeJsonFile(readFileSync(resolve(from, path)));
     if (!decoded.ok) {
       process.stderr.write(
         `${path} ${decoded.reason}\nSee docs/internals/checkers.md: a record is one JSON document.\n`,

@@ -3,7 +3,7 @@
  * *HTTP request* has a copy that is built from it.
  */
 
-/** The platform's `TextDecoder`. It is passed in because core uses no platform globals. */
+/** The platform's `TextDecoder`. It stays a parameter, because any change here outdates every published block. */
 type Decoder = new (
   charset: string,
   options?: { readonly fatal: boolean; readonly ignoreBOM: boolean },

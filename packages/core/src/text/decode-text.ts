@@ -3,12 +3,6 @@
  */
 import { placeIn } from './text-place.ts';
 
-/** The platform's `TextDecoder`. It is passed in because core uses no platform globals. */
-export type Decoder = new (
-  encoding: string,
-  options: { readonly fatal: boolean },
-) => { decode: (bytes: Uint8Array) => string };
-
 /** `reason` is a predicate to which the caller adds a subject: "The file" + " is not UTF-8 …". */
 export type DecodedText =
   | { readonly ok: true; readonly text: string }
@@ -29,7 +23,7 @@ const refused = (why: string): DecodedText => ({
 });
 
 /** Decodes UTF-8, or the UTF-16 that a byte order mark declares, and strips the mark. */
-export function decodeText(bytes: Uint8Array, TextDecoder: Decoder): DecodedText {
+export function decodeText(bytes: Uint8Array): DecodedText {
   const encoding = markedEncodingOf(bytes) ?? 'UTF-8';
   try {
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);

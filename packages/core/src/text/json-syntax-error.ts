@@ -1,6 +1,7 @@
 /**
  * Locates and explains a JSON syntax error. Engines word such errors differently, often without a
- * position, and do not recognise common causes such as comments or trailing commas.
+ * position, and do not recognise common causes such as comments or trailing commas. `jsonc-parser` overflows
+ * the stack on deep nesting, and reports the start of a string for an error anywhere inside it.
  */
 export interface JsonSyntaxError {
   readonly offset: number;

@@ -2,7 +2,7 @@
  * Parses JSON from users, in linear time. Refuses with a reason any text that is malformed, is nested too
  * deeply, or holds a number that a double would corrupt.
  */
-import { type DecodedText, type Decoder, decodeText } from './decode-text.ts';
+import { type DecodedText, decodeText } from './decode-text.ts';
 import { isRounded } from './exact-json.ts';
 import { findJsonSyntaxError } from './json-syntax-error.ts';
 import { placeIn } from './text-place.ts';
@@ -115,8 +115,8 @@ export function parseJsonText(marked: string, depthMax = Infinity, limits = NO_L
 }
 
 /** The text of a JSON file, or the reason why it cannot be decoded or parsed. */
-export function decodeJsonFile(bytes: Uint8Array, TextDecoder: Decoder): DecodedText {
-  const decoded = decodeText(bytes, TextDecoder);
+export function decodeJsonFile(bytes: Uint8Array): DecodedText {
+  const decoded = decodeText(bytes);
   if (!decoded.ok) return decoded;
   const parsed = parseJsonText(decoded.text);
   return parsed.ok ? decoded : parsed;

@@ -53,7 +53,7 @@ export function readTextFile(path: string): TextFile {
         bytes,
       };
     }
-    return { ...decodeText(bytes, TextDecoder), bytes };
+    return { ...decodeText(bytes), bytes };
   } catch (error) {
     if (!(error instanceof Error && 'code' in error)) throw error;
     return {

@@ -9,5 +9,5 @@ export async function readTextFile(file: File): Promise<ReturnType<typeof decode
     return { ok: false, reason: `is larger than ${FILE_MB_MAX} MB.` };
   const bytes = await file.arrayBuffer().catch(() => undefined);
   if (bytes === undefined) return { ok: false, reason: 'cannot be read. Is it a folder?' };
-  return decodeText(new Uint8Array(bytes), TextDecoder);
+  return decodeText(new Uint8Array(bytes));
 }
