@@ -260,10 +260,8 @@ export class FunctionImports {
       if (patch !== undefined) return { refusal: patchedRefusal(name, name, patch.file) };
       if (declared !== undefined && lockFile !== undefined && usesPlugAndPlay(reader, lockFile))
         return { refusal: PLUG_AND_PLAY };
-      const cause =
-        lockFile ?? (overrides.length > 0 ? 'the overrides of package.json' : undefined);
-      if (cause !== undefined)
-        return { refusal: notInstalled(name, cause, declared !== undefined) };
+      if (lockFile !== undefined || overrides.length > 0)
+        return { refusal: notInstalled(name, lockFile, declared !== undefined) };
       if (declared !== undefined) this.#addRange(name, declared.range);
       return { specifier };
     }
@@ -310,14 +308,15 @@ const usesPlugAndPlay = (reader, lockFile) =>
 
 /**
  * @param {string} name
- * @param {string} cause the lock file, or else what makes the ranges alone insufficient
+ * @param {string | undefined} lockFile without one, overrides make the ranges alone insufficient
  * @param {boolean} isDeclared
  */
-function notInstalled(name, cause, isDeclared) {
+function notInstalled(name, lockFile, isDeclared) {
   if (!isDeclared)
     return `${name} is neither in package.json nor a file of the folder. Install it, or correct the name.`;
-  return cause.endsWith('.json') && !cause.startsWith('the ')
-    ? `${cause} does not have ${name}. Run \`npm install\`, and deploy again.`
+  const cause = lockFile ?? 'the overrides of package.json';
+  return lockFile?.endsWith('.json') === true
+    ? `${lockFile} does not have ${name}. Run \`npm install\`, and deploy again.`
     : `The versions determined by ${cause} are read from node_modules, which lacks ${name}. ` +
         "Install the folder's packages, and deploy again.";
 }
