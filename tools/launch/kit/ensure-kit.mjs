@@ -1,4 +1,4 @@
-// Decides which build of the test kit to use, and makes it if it is missing (docs/internals/adr/0018).
+// Decides which build of the test kit to use, and makes it if it is missing (docs/internals/adr/0001).
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { cacheFolder, copyFolderFor, isBuiltCopy } from '../package/cached-copy.mjs';
