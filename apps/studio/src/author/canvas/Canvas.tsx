@@ -2,7 +2,7 @@
  * Wires React Flow up: nodes and edges come from the flow model, and edits go to the document.
  */
 import { MiniMap, ReactFlow, type ReactFlowInstance, SelectionMode } from '@xyflow/react';
-import { type MouseEvent, useRef, useState } from 'react';
+import { type MouseEvent, useCallback, useRef, useState } from 'react';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { useTheme } from '../../base/design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
@@ -64,6 +64,11 @@ export function Canvas() {
   const [instance, setInstance] = useState<ReactFlowInstance<FlowNode, FlowEdge>>();
   const flow = useCanvasFlow();
   const paneClick = usePaneClick();
+  // React Flow passes this to every node, so a new function would render them all at each move.
+  const openNode = useCallback(
+    (event: MouseEvent, { id }: FlowNode) => openOnDoubleClick(backend, event, id),
+    [backend],
+  );
   const theme = useTheme();
   const announcement = useInteraction((state) => state.announcement);
   const { notes } = useDocument();
@@ -105,7 +110,7 @@ export function Canvas() {
           onNodeDragStop={flow.onDragStop}
           onSelectionDragStop={flow.onDragStop}
           onNodeClick={pickOne}
-          onNodeDoubleClick={(event, { id }) => openOnDoubleClick(backend, event, id)}
+          onNodeDoubleClick={openNode}
           {...paneClick}
           {...menuHandlers}
           defaultViewport={start}

@@ -3,6 +3,7 @@
  */
 import { Panel, useReactFlow, useViewport } from '@xyflow/react';
 import { Maximize, Minus, Plus, Scan, Workflow } from 'lucide-react';
+import { memo } from 'react';
 import { motionMs } from '../../base/design/motion.ts';
 import { NativeMenu } from '../../base/ui/NativeMenu.tsx';
 import { MenuCommand } from '../../base/ui/MenuCommand.tsx';
@@ -17,7 +18,7 @@ function zoomBy(zoom: (options: { readonly duration: number }) => Promise<boolea
   void zoom({ duration: motionMs(120) });
 }
 
-export function CanvasControls() {
+export const CanvasControls = memo(function CanvasControls() {
   const { zoomIn, zoomOut, zoomTo } = useReactFlow();
   const fit = useFit();
   const { zoom } = useViewport();
@@ -50,4 +51,4 @@ export function CanvasControls() {
       </IconButton>
     </Panel>
   );
-}
+});

@@ -234,13 +234,12 @@ function adviceAt(end: Outcome['end']): string {
     : 'Add a block there, or click it if the run ends there.';
 }
 
-function cardFaults(sketch: Sketch, card: Card): Found[] {
+function cardFaults(sketch: Sketch, card: Card, hasForms: boolean): Found[] {
   const { id, form, outcomes } = card;
   const { lines } = sketch.drawing;
   const isFirstGrey =
     !card.isReached && card.box === undefined && lines.every(({ to }) => to !== id);
   // A DAG of functions may join its lines in any way.
-  const hasForms = sketch.document.nodes.some((node) => storedFormOf(node) !== undefined);
   const join = hasForms && card.isReached ? joinOf(sketch, card) : undefined;
   const rival = card.kind === 'respond' ? rivalOf(sketch, card) : undefined;
   const named = (source: string) => (source === START ? 'the start' : source);
@@ -294,9 +293,10 @@ const known = new WeakMap<Sketch, readonly CardFinding[]>();
 export function faultsOf(sketch: Sketch): readonly CardFinding[] {
   const before = known.get(sketch);
   if (before !== undefined) return before;
+  const hasForms = sketch.document.nodes.some((node) => storedFormOf(node) !== undefined);
   const faults = [...sketch.drawing.cardById.values()]
     .flatMap((card) =>
-      cardFaults(sketch, card).map((fault): CardFinding => ({
+      cardFaults(sketch, card, hasForms).map((fault): CardFinding => ({
         ...fault,
         severity: 'error',
         card: card.id,

@@ -66,7 +66,8 @@ function knownResults(
       ['tried', tried?.result],
     ] as const;
     for (const [origin, text] of texts) {
-      const parsed = parseJsonText(text ?? '');
+      if (text === undefined) continue;
+      const parsed = parseJsonText(text);
       if (parsed.ok) return { origin, result: parsed.value };
     }
     return undefined;
