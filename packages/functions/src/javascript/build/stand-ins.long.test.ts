@@ -104,7 +104,7 @@ test('a request of node:https is a fetch, with its text as text', async () => {
 });
 
 const ENCODINGS = JSON.stringify(
-  'utf8 UTF-8 hex base64 base64url latin1 binary ascii utf16le ucs2'.split(' '),
+  'utf8 UTF-8 hex base64 base64url BASE64URL latin1 binary ascii utf16le ucs2'.split(' '),
 );
 
 test('Buffer converts short, long and malformed input as Node does', async () => {
@@ -115,7 +115,7 @@ test('Buffer converts short, long and malformed input as Node does', async () =>
     for (const encoding of ${ENCODINGS}) for (const times of [1, 100]) {
       for (const text of texts.map((one) => one.repeat(times))) {
         all.push([...Buffer.from(text, encoding)].join(), Buffer.byteLength(text, encoding));
-        for (const range of [[], [3], [2, 7], [1, 0], [11]]) {
+        for (const range of [[], [3], [2, 7], [1, 0], [11], [undefined, 2]]) {
           const target = Buffer.alloc(13, 1).subarray(2);
           all.push([encoding, text, range, target.write(text, ...range, encoding), [...target].join()]);
         }
@@ -164,7 +164,7 @@ test('Buffer searches and compares long bytes as Node does', async () => {
     for (const wanted of ['a', 'aaab', 'b€', '€x', 'xa', 'üß', '', 'no', 98, Uint8Array.of(97, 98), bytes])
       for (const from of [undefined, 0, 1, 7, 480, 486, 487, 9999, -3, 2.5, null, 'latin1'])
         all.push([String(wanted), from, bytes.indexOf(wanted, from), bytes.includes(wanted, from)]);
-    for (const length of [256, 257, 258, 259]) for (const at of [0, 131, length - 5, length - 1, length]) {
+    for (const length of [0, 3, 256, 257, 258, 259]) for (const at of [0, 131, length - 5, length - 1, length]) {
       const other = Uint8Array.from(bytes.subarray(0, length));
       other[at] += 1;
       all.push(bytes.subarray(0, length).equals(other), bytes.equals(other));

@@ -59,7 +59,9 @@ export function convertInHost(): void {
     return isShortAscii(text, encoding) ? text.length : convert('byteLength', text, encoding);
   });
 
-  speedUp(Bytes.prototype, 'write', function (text, ...rest) {
+  speedUp(Bytes.prototype, 'write', function (text, ...given) {
+    // Without an offset, Node ignores the other arguments.
+    const rest = given[0] === undefined ? [] : given;
     // The encoding may follow the text, the offset or the length.
     const named = rest.findIndex((value) => typeof value === 'string');
     const [offset = 0, length = this.length] = named === -1 ? rest : rest.slice(0, named);

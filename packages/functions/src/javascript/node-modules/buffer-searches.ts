@@ -22,6 +22,7 @@ function indexOfBytes(bytes: Uint8Array, wanted: Uint8Array, from: number): numb
 function areEqual(a: Uint8Array, b: Uint8Array): boolean {
   const { length } = a;
   if (length !== b.length) return false;
+  if (length < LONG_LENGTH_MIN) return a.every((byte, at) => byte === b[at]);
   const ofA = new DataView(a.buffer, a.byteOffset, length);
   const ofB = new DataView(b.buffer, b.byteOffset, length);
   for (let at = 0; at + 4 < length; at += 4)
@@ -39,8 +40,6 @@ export function speedUpSearches(): void {
     return isUtf8 && wanted instanceof Uint8Array ? indexOfBytes(this, wanted, start) : undefined;
   });
   speedUp(Bytes.prototype, 'equals', function (other) {
-    return other instanceof Uint8Array && this.length >= LONG_LENGTH_MIN
-      ? areEqual(this, other)
-      : undefined;
+    return other instanceof Uint8Array ? areEqual(this, other) : undefined;
   });
 }

@@ -6,7 +6,8 @@ import { convertInHost } from './buffer-conversions.ts';
 import { speedUpSearches } from './buffer-searches.ts';
 
 const { Buffer: Bytes } = library;
-const isUrlSafe = (value: unknown): boolean => value === 'base64url';
+const isUrlSafe = (value: unknown): boolean =>
+  typeof value === 'string' && /^base64url$/iu.test(value);
 
 /** The library's `base64` reads both alphabets. */
 function acceptUrlSafe(owner: object, name: string, encodingFrom: number): void {
