@@ -1,5 +1,6 @@
 /** Fills a server's history with traced runs, as quickly as the server takes them. */
 import type { ApiClient } from './api-client.ts';
+import { untilTaken } from './until-taken.ts';
 
 const CALLERS = 64;
 const SOURCE = `export default async (key, note, cloud) => {
@@ -16,7 +17,7 @@ export async function fillRuns(
   const runs = Array.from({ length: count }).keys();
   const call = async (): Promise<void> => {
     for (const run of runs)
-      await api.invokeFunction('note', { key: keyOf(run), note: `order ${run}` });
+      await untilTaken(() => api.invokeFunction('note', { key: keyOf(run), note: `order ${run}` }));
   };
   await Promise.all(Array.from({ length: CALLERS }, call));
 }

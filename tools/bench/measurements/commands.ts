@@ -54,6 +54,8 @@ async function costsAt(scale: number): Promise<readonly number[]> {
     await fillRuns(api, scale * USUAL.runs, (run) => `key:${run}`);
     const costs: number[] = [];
     for (const command of commands) {
+      // So that there is something to prune, and a deploy to roll back.
+      if (command.endsWith('--prune')) await rm(join(folder, 'project/triggers/t0.json'));
       let ownMs = 0;
       const { cpuMs } = await costOf(server, async () => {
         const line = `"${process.execPath}" "${STORMGLASS}" ${command} --url ${server.url}`;
