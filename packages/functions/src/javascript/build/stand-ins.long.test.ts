@@ -164,7 +164,8 @@ test('Buffer searches and compares long bytes as Node does', async () => {
     for (const wanted of ['a', 'aaab', 'b€', '€x', 'xa', 'üß', '', 'no', 98, Uint8Array.of(97, 98), bytes])
       for (const from of [undefined, 0, 1, 7, 480, 486, 487, 9999, -3, 2.5, null, 'latin1'])
         all.push([String(wanted), from, bytes.indexOf(wanted, from), bytes.includes(wanted, from)]);
-    for (const length of [0, 3, 256, 257, 258, 259]) for (const at of [0, 131, length - 5, length - 1, length]) {
+    for (const length of [0, 3, 256, 257, 258, 259])
+    for (const at of [0, 131, length - 5, length - 1, length]) {
       const other = Uint8Array.from(bytes.subarray(0, length));
       other[at] += 1;
       all.push(bytes.subarray(0, length).equals(other), bytes.equals(other));
