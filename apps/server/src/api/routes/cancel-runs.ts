@@ -1,7 +1,7 @@
 /**
  * `POST /api/v1/invocations/cancel`: cancels many runs in one step.
  */
-import { cancelInvocationsRoute, cancellationBody } from '@stormglass/contract';
+import { cancelInvocationsRoute, type cancellationBody } from '@stormglass/contract';
 import {
   hasRunEnded,
   isUnsettled,

@@ -7,7 +7,7 @@ import {
   getShopRepairsRoute,
   listRoundsRoute,
   openRoundRoute,
-  roundBody,
+  type roundBody,
   tapRoundRoute,
 } from '@stormglass/contract';
 import { type Round, shown } from '@stormglass/control';
