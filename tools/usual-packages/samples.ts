@@ -81,7 +81,7 @@ export const SAMPLES: readonly Sample[] = [
   {
     packages: { stripe: '23.4.0' },
     tried:
-      '`constructEvent`, `constructEventAsync`, a request. It generates its own idempotency keys unless you give one, so give one',
+      '`constructEvent`, `constructEventAsync`, a request. Pass an idempotency key, since it otherwise generates its own',
     source: `import Stripe from 'stripe';
       const { MOCK, KEY, SIGNATURE } = process.env;
       const stripe = new Stripe(KEY, { host: '127.0.0.1', port: new URL(MOCK).port, protocol: 'http' });
