@@ -41,6 +41,8 @@ const KILOBYTE = 1024;
 /** The size of a string or an array that is too long, and its limit, unless the schema has its own words. */
 function excessOf(issue: z.core.$ZodIssue, value: unknown): string | undefined {
   if (issue.code !== 'too_big' || !issue.message.startsWith('Too big')) return undefined;
+  // A query's numbers and lists arrive as text, and their limits are not on that text.
+  if (issue.origin !== (Array.isArray(value) ? 'array' : typeof value)) return undefined;
   if (typeof value !== 'string' && !Array.isArray(value)) return undefined;
   const limit = Number(issue.maximum);
   const unit = typeof value === 'string' ? 'characters' : 'items';
