@@ -282,7 +282,7 @@ describe('the level of a search', () => {
     expect(await shop.races(...show)).toEqual(
       says(
         1,
-        /"causal-cut" in triggers\/show.json and triggers\/ask.json\.\n.*as triggers\/show runs it/u,
+        /"multi-key-causal" in triggers\/show.json and triggers\/ask.json\.\n.*as triggers\/show runs it/u,
       ),
     );
     expect(await shop.races(...show, '--level', 'causal')).toEqual(says(0, 'as --level says'));
@@ -378,7 +378,9 @@ if ((await cloud.get('lock')) === token) await cloud.put('owner', cloud.invocati
   test('does not keep a loop from ending that draws until it has distinct values', async () => {
     const body = `const picks = new Set(); while (picks.size < 3) picks.add(Math.floor(Math.random() * 49));
 await cloud.put('ticket:' + crypto.randomUUID(), [...picks]);`;
-    expect((await folderOf({ 'functions/f.js': fn(body) }).races('f'))[0]).toBe(0);
+    const lottery = folderOf({ 'functions/f.js': fn(body) });
+    expect(await lottery.races('f')).toEqual(says(4, 'were not searched completely'));
+    expect((await lottery.races('f', '--no-strict'))[0]).toBe(0);
   });
 
   test('gives no verdict if a rare branch cannot be searched', async () => {
