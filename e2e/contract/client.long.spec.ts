@@ -117,12 +117,18 @@ async function callEveryRoute(client: sdk.Client, secret: string): Promise<void>
     });
   }
   await sdk.listProjects(client);
+  const { versions } = await sdk.unwrap(sdk.listPublishes(client, 'f'));
+  for (const route of [sdk.getPublish, sdk.restorePublish])
+    await route(client, 'f', versions[0].id);
   await sdk.rollBack(client);
   for (const route of [sdk.getSecret, sdk.deleteSecret]) await route(client, 'PAY');
   for (const route of [sdk.getTrigger, sdk.deleteTrigger]) await route(client, 't');
 
   const { invocation } = await sdk.unwrap(sdk.invokeDag(client, 'f'));
   await sdk.unwrap(sdk.invokeDagConcurrently(client, 'f'));
+  await sdk.compareInvocations(client, invocation, invocation);
+  await sdk.replayRuns(client, { invocations: [invocation] });
+  await sdk.getReach(client, { key: 'count' });
   await sdk.pinInvocation(client, invocation, true);
   await sdk.dismissInvocation(client, invocation, false);
   await sdk.listRunsOfGroup(client, 'g');

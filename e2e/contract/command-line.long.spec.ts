@@ -91,7 +91,7 @@ test('a folder is deployed, run, exported and imported', async ({ server, api, u
     { code: 1, stdout: '', stderr: expect.stringMatching(/^lib\/money\.ts:2:\d+: /u) },
     { code: 1, stdout: '', stderr: expect.stringMatching(/^dags\/price\.json:2:3: .*none/u) },
     { code: 1, stdout: expect.stringMatching(/^\{"type":"dag-not-found".*\}\n$/u) },
-    { code: 2, stdout: '', stderr: expect.stringMatching(/^JSON:1:2: .*quotes/u) },
+    { code: 2, stdout: '', stderr: expect.stringMatching(/^JSON:1:1: .*quotes/u) },
   ]);
 });
 

@@ -135,6 +135,8 @@ test('a damaged record fails alone, is counted, and can be replaced', async ({
   await once();
   await server.stop();
   flipBit(server.dataDir, 'fragile');
+  // The idempotency record has its result encrypted, beside this failure in plain text.
+  flipBit(server.dataDir, 'answer-not-kept');
   for (const key of ['session-secret', 'incarnation/api', 'incarnation/w1', '!mark', '!time'])
     flipBit(server.dataDir, key, key.length);
   await server.start();
