@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { relay, type Route } from './relay.ts';
+import type { TestEngine } from './test-engine.ts';
 
 const MAIN = fileURLToPath(new URL('namespace-main.ts', import.meta.url));
 const LOOPBACK = '127.0.0.1';
@@ -39,12 +40,10 @@ export type Place = number | 'engine';
 const addressOf = (place: Place): string => `10.77.0.${place === 'engine' ? 100 : place + 1}`;
 
 export class TestNetwork {
-  /** The hosts of the engine for the machines: a `host:port` for each of its servers. */
-  static engineHosts(servers = 1): string {
-    return Array.from(
-      { length: servers },
-      (_, at) => `${addressOf('engine')}:${ENGINE_PORT + at}`,
-    ).join(',');
+  /** The URL at which the machines reach the engine. It is on another host for them, and has no TLS. */
+  static engineUrl({ primary, servers }: TestEngine): string {
+    const hosts = servers.map((_, at) => `${addressOf('engine')}:${ENGINE_PORT + at}`);
+    return `${primary.url('postgres', hosts.join(','))}?sslmode=prefer`;
   }
 
   readonly #folder = mkdtempSync(join(tmpdir(), 'stormglass-network-'));

@@ -14,9 +14,7 @@ const test = base.extend<{ stage: { cluster: TestCluster; network: TestNetwork }
   stage: async ({}, use) => {
     test.skip(...withoutNamespaces());
     const engine = await TestEngine.start();
-    const cluster = await TestCluster.create(
-      engine.primary.url('postgres', TestNetwork.engineHosts()),
-    );
+    const cluster = await TestCluster.create(TestNetwork.engineUrl(engine));
     const network = new TestNetwork();
     try {
       await network.build(

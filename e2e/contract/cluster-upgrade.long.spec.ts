@@ -216,7 +216,7 @@ test('machines of the last release are replaced one by one, and refused once the
   expect(saved.status).toBe(201);
   const example = await cluster.api().http.send('POST', '/api/v1/examples/composition/install', {});
   expect(example.body).toEqual({ dag: expect.any(String) });
-  const onlyFailed = { function: 'limited', failure: { status: 'failed' }, enabled: false };
+  const onlyFailed = { function: 'page', failure: { status: 'failed' }, enabled: false };
   const { http: ofNewer } = cluster.api(cluster.machines.indexOf(second!));
   expect((await ofNewer.send('PUT', '/api/v1/triggers/failed', onlyFailed)).status).toBe(503);
   await test.step('a newer controller gives the older machine triggers that it reads', async () => {
@@ -232,7 +232,7 @@ test('machines of the last release are replaced one by one, and refused once the
       expect([await pageOf('list'), await pageOf('new-list')]).toEqual(['3', '1']);
     }
   });
-  const nodes = [{ id: 'a', function: 'limited' }];
+  const nodes = [{ id: 'a', function: 'page' }];
   for (const [path, body] of [
     ['functions/own-keys', { source: COUNT, idempotencyKeys: 'own' }],
     ['dags/named', { nodes: [{ id: 'w', wait: {} }], runName: 'w.question' }],

@@ -31,15 +31,15 @@ async function openShop(api: ApiDriver, bank: MockBank, http: object) {
 }
 
 /** Like a sender of webhooks, it repeats a request that the platform refuses with 503. */
-async function deliver(api: ApiDriver, id: string, fails: boolean): Promise<string> {
+async function deliver(api: ApiDriver, id: string, fails: boolean, isOk = !fails): Promise<string> {
   const { url } = await read(api, 'triggers/order');
   const response = await fetch(url, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ id, fails }),
   });
-  if (response.status === 503) return deliver(api, id, fails);
-  expect(response.ok, await response.text()).toBe(!fails);
+  if (response.status === 503) return deliver(api, id, fails, isOk);
+  expect(response.ok, await response.text()).toBe(isOk);
   return response.headers.get('x-invocation-id') ?? '';
 }
 
@@ -64,7 +64,8 @@ test('each event ships once across a kill, and stays superseded when its record 
   await api.event(retried, { kind: 'fetch.finished' });
   await server.killEverything();
   await server.start();
-  expect(await deliver(api, 'killed', false)).toBe(retried);
+  // Another body under an id that has succeeded would enter To do, as an event that may be lost.
+  expect(await deliver(api, 'killed', true, true)).toBe(retried);
 
   // Nobody looks at the failed run before the record of this redelivery has expired.
   const redelivery = await deliver(api, 'unseen', false);

@@ -64,7 +64,7 @@ export class FaultyCluster {
   /** Does not start the machines. */
   static async create(leaseMs: number, log: (line: string) => void): Promise<FaultyCluster> {
     const engine = await TestEngine.start({ standbys: STANDBYS });
-    const url = engine.primary.url('postgres', TestNetwork.engineHosts(STANDBYS + 1));
+    const url = TestNetwork.engineUrl(engine);
     const cluster = await TestCluster.create(url, { env: { LEASE_MS: String(leaseMs) } });
     return new FaultyCluster(engine, cluster, log);
   }
