@@ -1,7 +1,7 @@
 /** Shows, before a draft is published, which of the last runs would have ended differently with it. */
 import { useState } from 'react';
 import { compareAddress, subjectOf } from '../../../base/address/addresses.ts';
-import { withBase } from '../../../base/address/base-path.ts';
+import { spacePrefix } from '../../../base/address/space-address.ts';
 import { nowOf, useBackend } from '../../../base/backend/backend.ts';
 import { cutText } from '../../../base/run/compare/difference-text.ts';
 import { type ReplayedDraft, useKeptDraft } from '../../../base/run/compare/replayed-draft.ts';
@@ -72,6 +72,7 @@ function DifferingRun({
   readonly draftTag: string;
   readonly isChosen: boolean;
 }) {
+  const backend = useBackend();
   const { main, effects } = changesOf(replay);
   const [effect] = effects;
   const fields = knownFieldsOf(run).slice(0, 2);
@@ -103,9 +104,9 @@ function DifferingRun({
           </>
         )}
       </span>
-      <time>{timeText(run.startedAt, nowOf(useBackend()))}</time>
+      <time>{timeText(run.startedAt, nowOf(backend))}</time>
       <a
-        href={withBase(compareAddress(run.invocation, 'draft', draftTag))}
+        href={spacePrefix(backend.space) + compareAddress(run.invocation, 'draft', draftTag)}
         target="_blank"
         rel="noreferrer"
       >
