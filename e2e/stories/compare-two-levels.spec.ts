@@ -94,6 +94,7 @@ test('two levels are compared, and the comparison is passed on', async ({ contex
     await other.goto(link.slice(0, -20));
     await expect(other.getByText('This link is cut off')).toBeVisible();
     await openLabExample(other, 'Weather');
+    await expect(other).toHaveTitle(/weather/u);
     await press(other, 'Copy link');
     const saving = other.waitForEvent('download');
     await other
