@@ -18,6 +18,7 @@ import {
 import { draftUnpublished } from '../library/create-function.ts';
 import { draftOf } from '../saving/function-drafts.ts';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
+import { levelChoices } from '../objective/level-choices.ts';
 import { LimitFields } from '../objective/LimitFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
 import { bytesText } from '../../base/text/format-amount.ts';
@@ -225,6 +226,12 @@ function Settings({ saved, onOpen, onClose }: Props) {
           onChange={(memory) => setForm({ ...form, memory })}
         />
       </div>
+      <Select
+        label="Level"
+        choices={levelChoices}
+        value={form.consistency}
+        onChange={(consistency) => setForm({ ...form, consistency })}
+      />
       <RunNameField form={form} onChange={setForm} example="parameter.id" />
       <HandlerFields form={form} onChange={setForm} />
       <LimitFields form={form} onChange={setForm} keyExample="parameter.field" />

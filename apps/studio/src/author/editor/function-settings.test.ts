@@ -5,6 +5,7 @@ test('the form keeps, removes and refuses settings', () => {
   const saved = {
     timeoutMs: 500,
     memoryMb: 16,
+    consistency: 'lww',
     objective: { p95Ms: 9 },
     limits: [
       { key: 'a.b', concurrent: 2, whileSuspended: true },
@@ -22,6 +23,7 @@ test('the form keeps, removes and refuses settings', () => {
     ...(settingsOf({
       ...form,
       timeout: '',
+      consistency: 'default',
       limit: '',
       limits: [],
       runName: ' ',

@@ -15,6 +15,7 @@ type Settings = Pick<
   FunctionBody,
   | 'timeoutMs'
   | 'memoryMb'
+  | 'consistency'
   | 'objective'
   | 'onFailure'
   | 'limits'
@@ -32,6 +33,7 @@ export const FOUND_FORM = 'found';
 export interface FunctionForm extends ObjectiveForm, HandlerForm, LimitsForm {
   readonly timeout: string;
   readonly memory: string;
+  readonly consistency: NonNullable<Settings['consistency']> | 'default';
   readonly runName: string;
   readonly needs: string;
   readonly streamFetch: boolean;
@@ -46,6 +48,7 @@ export const functionFormOf = (saved: Pick<FunctionSummary, keyof Settings>): Fu
   ...limitsFormOf(saved.limits),
   timeout: String(saved.timeoutMs),
   memory: String(saved.memoryMb),
+  consistency: saved.consistency ?? 'default',
   runName: saved.runName ?? '',
   needs: saved.needs?.join(', ') ?? '',
   streamFetch: saved.streamFetch === true,
@@ -79,6 +82,7 @@ export function settingsOf(
   return {
     timeoutMs,
     memoryMb,
+    consistency: form.consistency === 'default' ? undefined : form.consistency,
     objective: objective ?? undefined,
     onFailure: onFailure ?? undefined,
     limits: limits ?? undefined,

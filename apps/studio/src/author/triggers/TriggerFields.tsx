@@ -6,7 +6,7 @@ import { useId } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useMayChange } from '../../base/backend/use-rights.ts';
-import { levels } from '../../base/text/levels.ts';
+import { levelChoices } from '../objective/level-choices.ts';
 import { dateTimeText } from '../../base/text/time-text.ts';
 import { CopyButton } from '../../base/ui/CopyButton.tsx';
 import { Field } from '../../base/ui/Field.tsx';
@@ -425,11 +425,6 @@ export function FailureFields({ form, change }: FieldsProps) {
     </Row>
   );
 }
-
-const levelChoices = [
-  { id: 'default', label: 'Default level' } as const,
-  ...levels.map(({ level, words }) => ({ id: level, label: words })),
-];
 
 export function RunFields(props: FieldsProps) {
   const { form, change } = props;

@@ -49,7 +49,7 @@ async function loadFunction(backend: Backend, name: string): Promise<RunnableFun
 
 export interface LoadedTarget extends Callees {
   readonly target: RunTarget;
-  /** For a function, one node with the function's name. */
+  /** For a function, one node with the function's name, and the function's level and failure handler. */
   readonly graph: DagBody;
 }
 
@@ -61,8 +61,12 @@ export async function loadTarget(backend: Backend, target: RunTarget): Promise<L
     { function: (name) => loadFunction(backend, name), dag: (name) => loadGraph(backend, name) },
     graph,
   );
-  const { onFailure } = callees.functions.find(({ name }) => name === alone) ?? {};
-  return { target, graph: onFailure ? { ...graph, onFailure } : graph, ...callees };
+  const { onFailure, consistency } = callees.functions.find(({ name }) => name === alone) ?? {};
+  return {
+    target,
+    graph: { ...graph, ...(onFailure && { onFailure }), ...(consistency && { consistency }) },
+    ...callees,
+  };
 }
 
 /** Adds the graph and code that the experiment lacks. What it has, perhaps edited in the Lab, stays. */
