@@ -8,8 +8,8 @@ test('Retry does nothing after a redelivery, and a retry on purpose asks first',
 }) => {
   await api.putFunction(
     'ship',
-    `export default async (isDown, cloud) => {
-      if (isDown && !(await cloud.get('shipped'))) throw new Error('The carrier is down.');
+    `export default async (cloud) => {
+      if (await cloud.get('down')) throw new Error('The carrier is down.');
       await cloud.update('shipped', (count = 0) => count + 1);
     }`,
   );
@@ -18,7 +18,8 @@ test('Retry does nothing after a redelivery, and a retry on purpose asks first',
   await api.http.send('PUT', '/api/v1/triggers/order', { dag: 'order', http });
   const { url } = await (await fetch(`${api.url}/api/v1/triggers/order`)).json();
   const deliver = async (isDown: boolean): Promise<string> => {
-    const response = await page.request.post(url, { data: { id: 'e9', isDown } });
+    await api.putKey('down', isDown);
+    const response = await page.request.post(url, { data: { id: 'e9' } });
     return response.headers()['x-invocation-id'] ?? '';
   };
   const failed = await deliver(true);
