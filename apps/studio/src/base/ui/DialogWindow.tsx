@@ -50,7 +50,8 @@ export function DialogWindow(props: DialogProps) {
             {children}
           </div>
           {isAsking ? (
-            <div className={styles['actions']}>
+            // Without its own key, React would turn a pressed button into the one that submits.
+            <div key="question" className={styles['actions']}>
               <p role="alert">Discard what you have typed?</p>
               <Button onPress={() => setAsking(false)}>Keep editing</Button>
               <Button variant="danger" onPress={onClose}>
