@@ -155,8 +155,8 @@ test('the frame renames a node, chooses “and”, and asks how long a loop repe
   await api.putDag(name, {
     nodes: ['a', 'b', 'c'].map((id) => ({ id, function: name })),
     edges: [
-      { from: 'a', to: 'c', when: 'result > 5' },
-      { from: 'b', to: 'c' },
+      { from: 'a', to: 'c', when: 'result > 5', required: false },
+      { from: 'b', to: 'c', required: false },
     ],
   });
   await studio.openDag(name);
