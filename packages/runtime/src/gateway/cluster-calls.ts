@@ -21,7 +21,7 @@ import {
   type WriterId,
 } from '@stormglass/core';
 import { IdempotencyLocks } from '../idempotency/idempotency-locks.ts';
-import { REQUEST_RETRY_MS, WARM_TIMEOUT_MS } from '../limits.ts';
+import { LOCK_RENEWAL_MS, REQUEST_RETRY_MS, WARM_TIMEOUT_MS } from '../limits.ts';
 import { Requests } from '../messaging/requests.ts';
 import type { KeyRange } from '../messaging/scan-answers.ts';
 import { groupsByMachine } from '../messaging/scan-requests.ts';
@@ -570,12 +570,11 @@ export class ClusterCalls {
     const { request, from } = this.envelope();
     const keys = [key, ...ranges.filter((name) => nodeOfRange(name) === owner)];
     const to = this.#ownerOf(key);
-    await this.#requestWithRetry('storage.write-result', to, {
-      type: 'storage.lock',
-      request,
-      from,
-      invocation: holder,
-      keys,
+    const message = { type: 'storage.lock', request, from, invocation: holder, keys } as const;
+    // Nothing reports that a place has lapsed, so it is renewed over a lossless link too.
+    await this.request('storage.write-result', to, message, {
+      retryMs: LOCK_RENEWAL_MS,
+      isLostSilently: true,
     });
     return () => this.#ports.transport.send(to, { type: 'storage.unlock', lock: request, from });
   }
@@ -609,7 +608,7 @@ export class ClusterCalls {
     type: Type,
     to: Address,
     message: RoleMessage & { readonly request: number },
-    retry?: typeof UNTIL_ANSWERED,
+    retry?: typeof UNTIL_ANSWERED & { readonly isLostSilently?: true },
   ): Promise<MessageOf<Type>> {
     return new Promise((resolve, reject) => {
       const onReply = (answer: GatewayReply): void => {
