@@ -294,3 +294,14 @@ test('[SIM34] a rate that has room may hold a run only in the instant in which a
   expect(heldAt(2e6 + 1)).toEqual(spurious);
   expect(heldAt(2e6, { atUs: 1e6 })).toEqual(spurious);
 });
+
+test('[CAP3] a try that has begun and has not committed counts for the rate that its repeat meets', () => {
+  const caller = { manner: 'keyed', outcomes: ['storage-full'] };
+  const repeat = [
+    { kind: 'requested', what: 'limited', name: 'x/0', outcome: 'too-many-runs' },
+  ].map((entry) => ({ ...entry, sinceUs: 9_000, atUs: 10_000, retryAfterSeconds: 1 }));
+  const wrong = ['has refused x/0, although every limit had a place'];
+  expect(judged(RATE, [{ ...caller, first: [1] }], repeat)).toEqual([]);
+  expect(judged(RATE, [caller], repeat)).toEqual(wrong);
+  expect(judged(SLOT, [{ ...caller, first: [1] }], repeat)).toEqual(wrong);
+});

@@ -193,7 +193,13 @@ function* spuriousRefusals(turns: Turns): Iterable<string> {
       const ahead = turnsAhead(turns, turn, request);
       const isRepeat = number > 0 && requests[0]?.outcome === 'ok';
       const isAsync = manner === 'accepted' || manner === 'cancelled' || (number > 0 && !isRepeat);
-      const isReached = step.limits.some((limit) => mayBeReached(limit, ahead, isAsync));
+      // A rate counts starts, and so also an earlier try of this run whose commit was refused.
+      const hasBegun = turn.first.some((atUs) => atUs < request.sinceUs);
+      const isReached = step.limits.some(
+        (limit) =>
+          mayBeReached(limit, ahead, isAsync) ||
+          (hasBegun && limit.runs !== undefined && mayBeReached(limit, [...ahead, turn], false)),
+      );
       const isFree = isRepeat || manner === 'dry' || hasNoCaller(turn);
       if (outcome === 'too-many-runs' && (isFree || !isReached))
         yield `has refused ${name}, although every limit had a place`;
