@@ -193,6 +193,7 @@ test('a request names a redirect, sends no empty filter, and takes one value as 
   await block.type('Condition 1, value', 'news');
   await block.add('HTTP request');
   await replace(block, 'URL', `curl ${service.url}/301 --json '{"a":1}'`);
+  await expect(block.preview).toContainText('Nothing has been sent.');
   await block.button('Send it…').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Send it' }).click();
   await expect(page.getByRole('dialog')).toContainText(
@@ -200,15 +201,35 @@ test('a request names a redirect, sends no empty filter, and takes one value as 
   );
   await studio.press('Escape');
   expect(service.ledger.splice(0)).toEqual(['POST /301']);
+  await expect(block.preview).not.toContainText('Nothing has been sent.');
 
   await replace(block, 'URL', `${service.url}/302?email=`);
   await studio.type('{email}');
   await block.button('Send it…').click();
-  await studio.answer('Send it');
-  await expect(block.preview).toContainText('A 302 turned the POST into a GET');
+  await page.getByRole('dialog').getByRole('button', { name: 'Send it' }).click();
+  const refusal = `The service answered 302, and points to ${service.url}/orders/`;
+  await expect(page.getByRole('dialog')).toContainText(refusal);
+  await studio.press('Escape');
+  expect(service.ledger.splice(0)).toEqual(['POST /302?email=ann%40example.com']);
+  const reason = block.preview.getByRole('status').filter({ hasText: refusal });
+  await expect(reason).toBeInViewport({ ratio: 0.99 });
+  expect((await reason.boundingBox())!.width, 'the reason has the whole width').toBeGreaterThan(
+    0.9 * (await block.preview.boundingBox())!.width,
+  );
+  await expect(block.preview).not.toContainText('Nothing has been sent.');
   await block.slot('URL').getByRole('button').click();
   await expect(page.getByLabel('Send it even if it is empty')).not.toBeChecked();
   await studio.press('Escape');
+
+  await block.panel.getByTestId('fold-more').getByRole('button', { name: 'More' }).click();
+  await block.panel.getByText('Follow a 302', { exact: true }).click();
+  await block.button('Send it…').click();
+  await studio.answer('Send it');
+  await expect
+    .poll(() => service.ledger)
+    .toEqual(['POST /302?email=ann%40example.com', 'GET /orders/']);
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(reason).toBeHidden();
   await page.getByTestId('output-if-topics-No').click();
   await block.publish('topics');
 
@@ -222,7 +243,9 @@ test('a request names a redirect, sends no empty filter, and takes one value as 
   expect(service.ledger).toEqual(['POST /302?email=a', 'GET /orders/']);
   await studio.openRun(response.headers.get('x-invocation-id') ?? '');
   await page.getByTestId('node-post-url').click();
-  await expect(page.getByTestId('exchange')).toContainText('A 302 turned the POST into a GET');
+  await expect(page.getByTestId('exchange')).toContainText(
+    `It came from ${service.url}/orders/, after a redirect.`,
+  );
 });
 
 test('an If with older code runs as before until its own DAG is updated', async ({

@@ -5,6 +5,7 @@ import { tinykeys } from 'tinykeys';
 import { useLocation } from 'wouter';
 import { useStore } from 'zustand';
 import { showVerdict } from '../author/canvas/interaction-store.ts';
+import { getSketch } from '../author/drawing/use-drawing.ts';
 import { editAddress, whyAddress } from '../base/address/addresses.ts';
 import { useAddressQuery } from '../base/address/use-address-query.ts';
 import { type Backend, useBackend } from '../base/backend/backend.ts';
@@ -12,7 +13,7 @@ import { shownStatus, useRun } from '../base/backend/run-store.ts';
 import { getCallees } from '../base/document/callee-store.ts';
 import { documentStore, getDocument } from '../base/document/document-store.ts';
 import { toDagDetail } from '../base/document/document.ts';
-import { changeForm, formOf, openForm } from '../base/document/run-form-store.ts';
+import { changeForm, formOf, noteAttempts, openForm } from '../base/document/run-form-store.ts';
 import { useOfferedDraft } from '../base/run/form/editor-draft.ts';
 import { argumentFieldsOf } from '../base/run/form/invocation-form.ts';
 import { startRun } from '../base/run/form/start-run.ts';
@@ -108,6 +109,7 @@ export function useRunForm() {
       setQuestion({ risks, way });
       return undefined;
     }
+    const cards = [...getSketch(backend).drawing.cardById.values()];
     const begun = await startRun(backend, {
       send: { once: undefined, twice: sendTwo, try: sendTry }[way],
       session: form.continuesSession ? session : undefined,
@@ -115,6 +117,12 @@ export function useRunForm() {
       prepare: prepareOrAsk,
     });
     setIsStarting(false);
+    // A refusal may be a lost answer, after which the run goes on.
+    if (begun.status === 'started' || begun.status === 'refused')
+      noteAttempts(
+        name,
+        cards.flatMap(({ id, kind }) => (kind === 'request' ? id : [])),
+      );
     if (two.merged !== undefined) mergedRunsStore.setState(two.merged, true);
     if (begun.status === 'started') navigate(editAddress(begun.dag, begun.invocation, { from }));
     if (begun.status === 'started' && two.key !== undefined)

@@ -1,8 +1,10 @@
 /** Gives the example a service's answer: a pasted one, or that of the request itself. */
 import { canonicalJson } from '@stormglass/core';
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
+import { documentStore } from '../../base/document/document-store.ts';
 import { chipsInForm, type FormOf } from '../../base/document/forms.ts';
+import { noteAttempts } from '../../base/document/run-form-store.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
@@ -97,6 +99,7 @@ export function AnswerRow({ card, form, preview, onChange }: AnswerRowProps) {
   const sent = preview?.operations.find((operation) => operation.kind === 'request');
   const isSafe = /^(?:GET|HEAD)$/u.test(form.method);
   async function perform(): Promise<string | undefined> {
+    noteAttempts(documentStore.getState().name, [card]);
     const { page, pages, problem } = await whileBusy(
       sendExample(backend, form, (chip) => about(chip).value),
     );
@@ -123,10 +126,19 @@ export function AnswerRow({ card, form, preview, onChange }: AnswerRowProps) {
   }
   const origin = preview?.origin;
   const reason = refusal?.form === requestText(form) ? refusal.text : undefined;
+  const status = useRef<HTMLSpanElement>(null);
+  // Below a long request, the reason would lie beyond the panel's end.
+  useEffect(() => {
+    if (reason !== undefined) status.current?.scrollIntoView({ block: 'nearest' });
+  }, [reason]);
   return (
     <div className={styles['answer']}>
       <b>Its answer</b>
-      <span role="status" className={reason === undefined ? undefined : styles['error']}>
+      <span
+        ref={status}
+        role="status"
+        className={reason === undefined ? undefined : styles['error']}
+      >
         {reason ??
           (origin === undefined ? (
             'gives the next blocks their fields.'

@@ -11,7 +11,7 @@ import { useAddressQuery } from '../../base/address/use-address-query.ts';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { useFunctions } from '../../base/document/function-store.ts';
-import type { Texts } from '../../base/document/run-form-store.ts';
+import { noteAttempts, type Texts } from '../../base/document/run-form-store.ts';
 import { onRequest } from '../../base/document/workbench-store.ts';
 import { Rerun } from '../../base/run/again/Rerun.tsx';
 import { HeldRequests } from '../../base/run/held/HeldRequests.tsx';
@@ -136,6 +136,7 @@ function Loaded(props: WorkbenchProps & { readonly saved: FunctionDetail }) {
     setChecked(invalid !== undefined);
     if (invalid === undefined) {
       const like = likeOfNext();
+      if (place && send !== undefined) noteAttempts(place.dag, [place.node.id]);
       const trial = await runAlone(backend, saved, draft, place, read.values, { ...like, send });
       setTried({ trial, source, inputs, like });
       const result = 'run' in trial ? trial.run.ran?.result : undefined;

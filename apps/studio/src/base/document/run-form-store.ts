@@ -21,6 +21,8 @@ export interface RunForm {
    * No run uses it.
    */
   readonly answers: Texts;
+  /** Has an empty text, by {@link mockId}, for each card whose request this browser has tried to send. */
+  readonly attempts: Texts;
   readonly continuesSession: boolean;
   readonly traces: boolean;
 }
@@ -30,6 +32,7 @@ export const EMPTY_FORM: RunForm = {
   saved: new Map(),
   mocks: new Map(),
   answers: new Map(),
+  attempts: new Map(),
   continuesSession: false,
   traces: true,
 };
@@ -69,6 +72,14 @@ export function changeForm(dag: DagName, change: Partial<RunForm>): void {
   storeForm(draftStorage, dag, form);
 }
 
+/** Notes that the requests of these cards may have left, whatever becomes of them. */
+export function noteAttempts(dag: DagName, cards: readonly NodeId[]): void {
+  if (cards.length === 0) return;
+  openForm(dag);
+  const added = cards.map((card) => [mockId(card), ''] as const);
+  changeForm(dag, { attempts: new Map([...formOf(dag).attempts, ...added]) });
+}
+
 export function storeForm(storage: DraftStorage, dag: DagName, form: RunForm): void {
   const text = JSON.stringify(form, (_, value: unknown) =>
     value instanceof Map ? [...value] : value,
@@ -96,23 +107,28 @@ export function renameFields(
     for (const { to, text } of moves) texts.set(to, text);
     return texts;
   };
-  const { texts, saved, mocks, answers } = formOf(dag);
-  if (texts.size + saved.size + mocks.size + answers.size === 0) return;
+  const { texts, saved, mocks, answers, attempts } = formOf(dag);
+  if (texts.size + saved.size + mocks.size + answers.size + attempts.size === 0) return;
   changeForm(dag, {
     texts: moved(texts),
     mocks: moved(mocks),
     answers: moved(answers),
+    attempts: moved(attempts),
     saved: new Map([...saved].map(([name, kept]) => [name, moved(kept)])),
   });
 }
 
-/** Removes the mock and the answer that a deleted node of this name has left. */
+/** Removes the mock, the answer and the attempt that a deleted node of this name has left. */
 export function forgetResults(dag: DagName, node: NodeId): void {
-  const { mocks, answers } = formOf(dag);
+  const { mocks, answers, attempts } = formOf(dag);
   const without = (texts: Texts): Texts =>
     new Map([...texts].filter(([id]) => id !== mockId(node)));
-  if (mocks.has(mockId(node)) || answers.has(mockId(node)))
-    changeForm(dag, { mocks: without(mocks), answers: without(answers) });
+  if ([mocks, answers, attempts].some((texts) => texts.has(mockId(node))))
+    changeForm(dag, {
+      mocks: without(mocks),
+      answers: without(answers),
+      attempts: without(attempts),
+    });
 }
 
 function put(dag: DagName, form: RunForm): void {
@@ -138,6 +154,7 @@ function parseForm(stored: unknown): RunForm {
     ...('chosen' in stored && typeof stored.chosen === 'string' && { chosen: stored.chosen }),
     mocks: textsOf('mocks' in stored && stored.mocks),
     answers: textsOf('answers' in stored && stored.answers),
+    attempts: textsOf('attempts' in stored && stored.attempts),
     continuesSession: 'continuesSession' in stored && stored.continuesSession === true,
     traces: !('traces' in stored) || stored.traces !== false,
   };

@@ -9,8 +9,11 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { useBackend } from '../../../base/backend/backend.ts';
+import type { Card } from '../../../base/blocks/drawing.ts';
+import { useOpenDocument } from '../../../base/document/document-store.ts';
 import { textPartsOf, textValue } from '../../../base/document/form-values.ts';
 import type { FormOf } from '../../../base/document/forms.ts';
+import { mockId, runFormStore } from '../../../base/document/run-form-store.ts';
 import { useNodeRun } from '../../../base/document/use-node-run.ts';
 import { countText } from '../../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../../base/ui/Button.tsx';
@@ -96,6 +99,20 @@ function withWholeUrl(form: Request): Request {
   };
 }
 
+/** A failed attempt counts too, and a published block can be run by anybody. */
+function useMayHaveSent({ id, node }: Card): boolean {
+  const dag = useOpenDocument(({ name }) => name);
+  const isTried = useStore(
+    runFormStore,
+    (forms) => forms.get(dag)?.attempts.has(mockId(id)) === true,
+  );
+  const isPublished = useOpenDocument(
+    ({ saved }) => saved?.document.nodes.some((other) => other.id === node.id) === true,
+  );
+  const hasRun = useNodeRun(node.id) !== undefined;
+  return isTried || isPublished || hasRun;
+}
+
 export function RequestPanel(props: PanelProps<'request'>) {
   const { card, form, shown, preview, note } = props;
   const backend = useBackend();
@@ -136,7 +153,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
 
   const host = hostOf(form.url);
   const page = form.pages === undefined ? preview?.origin && preview.result : preview?.firstPage;
-  const hasRun = useNodeRun(card.node.id) !== undefined;
+  const mayHaveSent = useMayHaveSent(card);
   const offers = <SecretOffers form={form} onChange={changeLater} />;
   const pagesRows = <PagesRows form={form} page={page} onEdit={edit} />;
   const more = (
@@ -150,7 +167,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
     <ExampleFoot
       title="It will send"
       note={note}
-      action={preview?.origin === undefined && !hasRun ? 'Nothing has been sent.' : undefined}
+      action={preview?.origin === undefined && !mayHaveSent ? 'Nothing has been sent.' : undefined}
       form={shown}
       preview={preview}
       after={<AnswerRow card={card.id} form={form} preview={preview} onChange={changeLater} />}
