@@ -43,7 +43,10 @@ const controlModules = [
 ];
 
 /** The views of a run, in the editor, in Step and in a past run. */
-const runModules = [/\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption)\.tsx$/u];
+const runModules = [
+  /\/(?:NodeRunBody|CanvasLayers|CancelButton|ConflictCaption)\.tsx$/u,
+  /\/run-floor-parts\.ts$/u,
+];
 
 const panelModules = [
   /\/(?:CanvasTools|Library|RenameField|RunHeadline|Saving)\.tsx$/u,

@@ -6,6 +6,7 @@ import { showNote, showVerdict, useInteraction } from '../../author/canvas/inter
 import { useDrawing } from '../../author/drawing/use-drawing.ts';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { clearSelection } from '../../base/document/selection-store.ts';
+import { deferredModule } from '../../base/ui/deferred-module.ts';
 import { RunPicture } from '../../base/dag-picture/RunPicture.tsx';
 import { useCommandKeys } from '../../base/ui/commands.ts';
 import { lazyComponent } from '../../base/ui/lazy-component.ts';
@@ -28,6 +29,10 @@ const GroupDialog = lazyComponent(
 );
 const TriesDialog = lazyComponent(
   async () => (await import('../../author/flow-forms/TriesDialog.tsx')).TriesDialog,
+);
+
+const useFloorParts = deferredModule(
+  async () => (await import('../../base/dag-picture/run-floor-parts.ts')).runFloorParts,
 );
 
 export const loadPanel = async () => (await import('./SelectionPanel.tsx')).SelectionPanel;
@@ -74,6 +79,7 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
     '--library-width': `${library.width}px`,
     '--panel-width': `${panel.width}px`,
   };
+  const floorParts = useFloorParts();
   return (
     <main className={styles['workspace']} aria-label={`DAG ${dag}`} style={widths}>
       <div id="library-column" className={styles['library']} hidden={!library.isOpen}>
@@ -100,7 +106,11 @@ export function Workspace({ dag, otherRun }: WorkspaceProps) {
                 panel.card === undefined && !hasWorkbench ? awaitDoubleClick : undefined
               }
             >
-              <RunPicture className={styles['picture']} inEdit={hasBlocks ? 'strips' : 'foldable'}>
+              <RunPicture
+                parts={floorParts}
+                className={styles['picture']}
+                inEdit={hasBlocks ? 'strips' : 'foldable'}
+              >
                 <Canvas />
               </RunPicture>
             </section>

@@ -9,6 +9,8 @@ import { Button } from '../../base/ui/Button.tsx';
 import { Dialog } from '../../base/ui/Dialog.tsx';
 import { Field } from '../../base/ui/Field.tsx';
 import { FIXED_KEY_EFFECT } from '../../base/document/fixed-key.ts';
+import { lazyComponent } from '../../base/ui/lazy-component.ts';
+import { Suspense } from '../../base/ui/Suspense.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
 import { WarningList } from '../../base/ui/WarningList.tsx';
 import { withCode } from '../paths/Words.tsx';
@@ -20,7 +22,10 @@ import type { Choice } from './question-store.ts';
 import { BlockChanges } from '../../base/diff/BlockChanges.tsx';
 import dialog from '../../base/ui/Dialog.module.css';
 import styles from './PublishDialog.module.css';
-import { ReplayPanel } from './replay/ReplayPanel.tsx';
+
+const ReplayPanel = lazyComponent(
+  async () => (await import('./replay/ReplayPanel.tsx')).ReplayPanel,
+);
 
 interface Row {
   readonly key: string;
@@ -162,7 +167,7 @@ export function PublishDialog({ question, choose }: PublishDialogProps) {
           void confirm();
         }}
       >
-        {question.replay && <ReplayPanel {...question.replay} />}
+        <Suspense>{question.replay && <ReplayPanel {...question.replay} />}</Suspense>
         {isNew && (
           <Field
             label="Name of the DAG"

@@ -4,7 +4,7 @@ import { type ReactNode, useMemo } from 'react';
 import { shownStatus, useRun } from '../backend/run-store.ts';
 import { checkpointedNodes } from '../run/marks/committed-nodes.ts';
 import { Picture } from './Picture.tsx';
-import { floorsOfRun } from './run-floors.tsx';
+import type { runFloorParts } from './run-floor-parts.ts';
 import { useRunConflicts } from '../backend/run-conflicts.ts';
 import { lazyComponent } from '../ui/lazy-component.ts';
 import { Suspense } from '../ui/Suspense.tsx';
@@ -15,12 +15,14 @@ const MergedFloors = lazyComponent(async () => (await import('./MergedFloors.tsx
 interface RunPictureProps {
   readonly className?: string | undefined;
   readonly grows?: boolean;
+  /** `undefined` while they load. */
+  readonly parts: typeof runFloorParts | undefined;
   /** In Edit the floors appear only once a run has touched a key. */
   readonly inEdit?: 'strips' | 'foldable';
   readonly children: ReactNode;
 }
 
-export function RunPicture({ className, grows, inEdit, children }: RunPictureProps) {
+export function RunPicture({ className, grows, parts, inEdit, children }: RunPictureProps) {
   const nodes = useRun((run) => run.nodes);
   const records = useRun((run) => run.records);
   const hasRun = useRun(({ invocation }) => invocation !== undefined);
@@ -29,14 +31,15 @@ export function RunPicture({ className, grows, inEdit, children }: RunPicturePro
   );
   const timeline = useRunConflicts((state) => state.timeline);
   const floors = useMemo(() => {
+    if (parts === undefined) return { caches: [], store: [] };
     const saved = checkpointedNodes(records);
-    return floorsOfRun(
+    return parts.floorsOfRun(
       [...nodes.values()],
       ({ node }) => isCommitted || saved.has(node),
       timeline,
       claimKeysOf(records),
     );
-  }, [nodes, records, isCommitted, timeline]);
+  }, [parts, nodes, records, isCommitted, timeline]);
   const hasKeys = floors.store.length > 0 || floors.caches.some(({ held = [] }) => held.length > 0);
   const merged = useMergedRuns();
   const isTraced = records.length > 0;
@@ -53,6 +56,7 @@ export function RunPicture({ className, grows, inEdit, children }: RunPicturePro
         )
       }
       grows={grows}
+      Lower={parts?.LowerFloors}
       {...floors}
       countsKeys
       noCaches={

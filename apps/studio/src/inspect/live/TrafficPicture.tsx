@@ -7,6 +7,7 @@ import type { DagNode } from '@stormglass/core';
 import { DagGraph } from '../../base/dag-picture/DagGraph.tsx';
 import { Motion } from '../../base/dag-picture/Motion.tsx';
 import type { NodeLook } from '../../base/dag-picture/NodeCard.tsx';
+import { LowerFloors } from '../../base/dag-picture/LowerFloors.tsx';
 import { Picture } from '../../base/dag-picture/Picture.tsx';
 import { slowestOf } from '../../base/dag-picture/slowest.ts';
 import type { ShownDag } from '../../base/dag-picture/use-drawing.ts';
@@ -128,6 +129,7 @@ export function TrafficPicture(props: TrafficPictureProps) {
   return (
     <HasLinks value={!isReplay}>
       <Picture
+        Lower={LowerFloors}
         className={className}
         caches={caches}
         store={store}

@@ -9,6 +9,7 @@ import {
   useSelectedNode,
 } from '../../base/document/selection-store.ts';
 import { runStoreOf, useRun } from '../../base/backend/run-store.ts';
+import { runFloorParts } from '../../base/dag-picture/run-floor-parts.ts';
 import { RunPicture } from '../../base/dag-picture/RunPicture.tsx';
 import type { ShownDag } from '../../base/dag-picture/use-drawing.ts';
 import { PastNode } from './PastNode.tsx';
@@ -91,7 +92,7 @@ export function ReadOnlyWorkspace({
   return (
     <div className={styles['graph']} data-cut={isCut}>
       <section className={styles['canvas']} aria-label={`Canvas of ${name}`} data-region>
-        <RunPicture key={invocation} grows>
+        <RunPicture parts={runFloorParts} key={invocation} grows>
           <RunGraph dag={graph} time={time} />
         </RunPicture>
       </section>
