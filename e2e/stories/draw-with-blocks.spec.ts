@@ -45,13 +45,18 @@ async function begin(studio: StudioDriver, start: 'Endpoint' | 'Schedule'): Prom
   return block;
 }
 
+async function expectAnswer({ preview }: BlockDriver): Promise<void> {
+  await expect(preview.getByRole('status').locator('code')).toBeVisible();
+  await expect(preview).not.toContainText('Nothing has been sent.');
+}
+
 async function fetchIn(block: BlockDriver, url: string): Promise<void> {
   await block.add('HTTP request');
   await block.type('URL', `get ${url}`);
   await block.page.keyboard.press('Tab');
   await expect(block.preview).toContainText('Nothing has been sent.');
   await block.button('Send it').click();
-  await expect(block.preview).not.toContainText('Nothing has been sent.');
+  await expectAnswer(block);
 }
 
 async function endpointOf(api: ApiDriver, name: string): Promise<string> {
@@ -147,7 +152,7 @@ test('two GETs meet in one Put, by keyboard', async ({ api, page, studio }) => {
     await add('http', `get ${service.host}/${path}`);
     await studio.press('Enter');
     await block.button('Send it').press('Enter');
-    await expect(block.preview).not.toContainText('Nothing has been sent.');
+    await expectAnswer(block);
     await studio.press('Escape');
   }
   await add('put', 'day:{id}');
