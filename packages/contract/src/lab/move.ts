@@ -3,7 +3,7 @@
  * that the functions are real, so a line names an access and the code supplies the value:
  *
  *     main.dan@w2 get k,l      the node dan of the run main makes its next access; also `argument` ($ref),
- *                              and each `step` of core's `cloudMembers`, such as `put` or `all` (siblings)
+ *                              and each `step` of core's `cloudRequests`, such as `put` or `all` (siblings)
  *     main.dan@w2 fetch        … sends a request, and gets one of the experiment's `responses`
  *     main.dan@w2 return       … ends, which for the last node commits the run; `fail` if it throws
  *     main.dan@w2 call         … continues until it ends, sleeps or waits, and its triggers arrive

@@ -1,6 +1,6 @@
 /**
- * A table of the members of `cloud`, the API that functions call. The bridge, the executor, the Lab and the
- * editor derive their names and types from it, and a test checks docs/reference/cloud.md against it.
+ * A table of the members of `cloud`, the API that functions call. The bridge and the editor derive their
+ * names and types from it, and a test checks docs/reference/cloud.md against it.
  * docs/internals/recipes.md explains how to add a method.
  */
 
@@ -12,26 +12,6 @@ export interface CloudMember {
   readonly description: string;
   /** Code from the member's example in docs/reference/cloud.md, which a test runs. */
   readonly example: string;
-  /** Absent if the member needs no answer from the executor. */
-  readonly request?: RequestTraits;
-}
-
-interface RequestTraits {
-  /**
-   * Whether the request is visible to others before the commit, so a restarted attempt repeats its effect.
-   */
-  readonly hasEffect: boolean;
-  /**
-   * Whether the request exchanges a message with another call, so its response may have to wait for that
-   * call.
-   */
-  readonly isMail: boolean;
-  /**
-   * The keyword for this request in a Lab schedule. Lab files and links contain it, so it must never change.
-   */
-  readonly step: string;
-  /** The verb that describes the step in a sentence. It goes between the node's name and the keys. */
-  readonly verb: string;
 }
 
 export const cloudMembers = {
@@ -40,20 +20,17 @@ export const cloudMembers = {
     description:
       'The value at this session’s consistency level, or undefined when absent. A list of keys is read in one round trip. With shared, the run promises not to write the key, so runs that read it before a request do not wait for each other.',
     example: "await cloud.get(['price:tea', 'price:milk'])",
-    request: { hasEffect: false, isMail: false, step: 'get', verb: 'reads' },
   },
   siblings: {
     type: '(key: string): Promise<Value[]>',
     description: 'Every concurrent value of a key; one element when there is no conflict.',
     example: "await cloud.siblings('cart:ann')",
-    request: { hasEffect: false, isMail: false, step: 'all', verb: 'reads' },
   },
   list: {
     type: '(prefix?: string, options?: { after?: string, limit?: number }): Promise<string[]>',
     description:
       'The names of the keys with this prefix, in order: those in the store, with this session’s own writes. Without options it gives all, and throws beyond 10,000. For pages, state a limit of at most 1,000, and pass the last key as after.',
     example: "await cloud.list('fruit:', { limit: 2 })",
-    request: { hasEffect: false, isMail: false, step: 'list', verb: 'lists keys' },
   },
   query: {
     type: "(query: { index?: string, prefix?: string, where?: Record<string, Value>, order?: 'asc' | 'desc', limit?: number, cursor?: string }): Promise<{ rows: { key: string, value: Value, expiresAt?: string }[], cursor?: string }>",
@@ -64,7 +41,6 @@ export const cloudMembers = {
       'throws beyond 10,000 or 8 MB. A page has at most 1,000 rows, and a cursor if more follow.',
     example:
       "await cloud.query({ prefix: 'log:', where: { $key: { gt: 'log:2026' } }, order: 'desc' })",
-    request: { hasEffect: false, isMail: false, step: 'query', verb: 'queries keys' },
   },
   count: {
     type: '(query: { index?: string, prefix?: string, where?: Record<string, Value>, limit?: number }): Promise<number>',
@@ -72,7 +48,6 @@ export const cloudMembers = {
       'Counts the rows that a query would return, including this session’s own writes. It ' +
       'scans every row that it counts, and stops at limit.',
     example: "await cloud.count({ prefix: 'seat:' })",
-    request: { hasEffect: false, isMail: false, step: 'count', verb: 'counts keys' },
   },
   put: {
     type: '(key: string, value: Value, options?: { ttlMs?: number }): Promise<void>',
@@ -82,7 +57,6 @@ export const cloudMembers = {
       'read, or else the cached version; concurrent writes are kept beside it. With ttlMs, ' +
       'this version is deleted after that many milliseconds.',
     example: "await cloud.put('user:ann', { city: 'Oslo' })",
-    request: { hasEffect: false, isMail: false, step: 'put', verb: 'writes' },
   },
   update: {
     type: '(key: string, change: (value: Value | undefined) => Value, options?: { ttlMs?: number, keepTtl?: boolean }): Promise<Value>',
@@ -110,19 +84,16 @@ export const cloudMembers = {
       'Joins a lattice value into a key without reading it first. Create the value with ' +
       'cloud.lattice.',
     example: "await cloud.merge('following:ann', cloud.lattice.set(['ben']))",
-    request: { hasEffect: false, isMail: false, step: 'merge', verb: 'merges into' },
   },
   delete: {
     type: '(key: string): Promise<void>',
     description: 'Writes a tombstone, ordered like any other write.',
     example: "await cloud.delete('draft:ann')",
-    request: { hasEffect: false, isMail: false, step: 'delete', verb: 'deletes' },
   },
   flush: {
     type: '(): Promise<void>',
     description: 'Commits what this session has written so far.',
     example: 'await cloud.flush()',
-    request: { hasEffect: true, isMail: false, step: 'flush', verb: 'flushes' },
   },
   commit: {
     type: '(): Promise<void>',
@@ -131,7 +102,6 @@ export const cloudMembers = {
       'After that the run never restarts. Only for a function that is called alone, or the ' +
       'only sink of a DAG.',
     example: 'await cloud.commit()',
-    request: { hasEffect: true, isMail: false, step: 'commit', verb: 'commits' },
   },
   lattice: {
     type: ': { counter, set, map, max }',
@@ -143,7 +113,6 @@ export const cloudMembers = {
     description:
       'Calls the function of this name, or else the DAG, in this session, with values by parameter. If it fails, its writes are dropped and its error is thrown here.',
     example: 'await cloud.invoke(name, { n: n - 1 })',
-    request: { hasEffect: false, isMail: false, step: 'invoke', verb: 'invokes' },
   },
   start: {
     type: '(name: string, values?: Record<string, Value | undefined>, options?: { at?: string }): Promise<string>',
@@ -152,7 +121,6 @@ export const cloudMembers = {
       'id. The run starts once, and only if this call’s writes commit. Set at to an ISO 8601 ' +
       'time to delay the start.',
     example: 'await cloud.start(name, { reminder: true }, { at })',
-    request: { hasEffect: false, isMail: false, step: 'start', verb: 'starts' },
   },
   resume: {
     type: '(id: string | { dag: string; name: string | number }, node: string, value?: Value): Promise<void>',
@@ -161,7 +129,6 @@ export const cloudMembers = {
       'call’s writes commit. A value that arrives before the wait begins is kept. If the run ' +
       'does not exist or it is too late, this run logs a warning.',
     example: "await cloud.resume({ dag: 'orders', name: 1042 }, 'paid', { ok: true })",
-    request: { hasEffect: false, isMail: false, step: 'resume', verb: 'resumes a run' },
   },
   cancel: {
     type: '(id: string | { dag: string; name: string | number }, options?: { failed?: boolean }): Promise<void>',
@@ -170,21 +137,18 @@ export const cloudMembers = {
       'commit. With `failed`, it also cancels a failed run, so that its onFailure handler ' +
       'starts. If the run does not exist or it is too late, this run logs a warning.',
     example: 'await cloud.cancel(reminder)',
-    request: { hasEffect: false, isMail: false, step: 'cancel', verb: 'cancels a run' },
   },
   resumeUrl: {
     type: '(node: string): Promise<string>',
     description:
       'A signed link to a wait of this function’s DAG, the same in every attempt. A GET shows the question, and a POST resumes the run with its body.',
     example: "await cloud.resumeUrl('approve')",
-    request: { hasEffect: false, isMail: false, step: 'link', verb: 'makes a link' },
   },
   watch: {
     type: '(keys: string | string[]): Promise<void>',
     description:
       'At an endpoint with stream, keeps the connection open after the run, and sends each key’s newest value whenever it changes. The run must end without a result. At most 100 keys.',
     example: 'await cloud.watch([`room:${room}`])',
-    request: { hasEffect: false, isMail: false, step: 'watch', verb: 'watches' },
   },
   id: {
     type: ': string',
@@ -202,19 +166,16 @@ export const cloudMembers = {
     type: '(id: string, message: Value): Promise<void>',
     description: 'Sends a message to another running function.',
     example: 'await cloud.send(address, 21)',
-    request: { hasEffect: true, isMail: true, step: 'send', verb: 'sends' },
   },
   recv: {
     type: '(options?: { timeoutMs: number }): Promise<{ from: string, message: Value } | undefined>',
     description: 'The next message to this function, or undefined at the timeout.',
     example: 'const { from, message } = await cloud.recv()',
-    request: { hasEffect: false, isMail: true, step: 'recv', verb: 'receives' },
   },
   sleep: {
     type: '(ms: number): Promise<void>',
     description: 'Pauses the function. The pause counts towards its timeout.',
     example: 'await cloud.sleep(100)',
-    request: { hasEffect: false, isMail: false, step: 'sleep', verb: 'sleeps' },
   },
   signal: {
     type: ': AbortSignal',
@@ -234,7 +195,6 @@ export const cloudMembers = {
     type: '(name: string, data: string | ArrayBuffer | ArrayBufferView, options?: { algorithm?: string; keyEncoding?: string; encoding?: string }): Promise<string>',
     description: 'An HMAC with the value of a secret as the key; by default SHA-256, in hex.',
     example: "await cloud.hmac('HOOK', text)",
-    request: { hasEffect: false, isMail: false, step: 'hmac', verb: 'signs a text' },
   },
   log: {
     type: '(...values: unknown[]): void',
@@ -266,29 +226,5 @@ export const latticeMembers = {
     example: "await cloud.merge('high-score', cloud.lattice.max(120))",
   },
 } as const satisfies Record<string, CloudMember>;
-
-/** Everything that can send a request to the executor: the methods of `cloud`, and the global `fetch`. */
-const requestingMembers = {
-  ...cloudMembers,
-  // Every `fetch` passes through the scheduler anyway, so the executor need not ask it before an effect.
-  fetch: { request: { hasEffect: false, isMail: false, step: 'fetch', verb: 'sends a request' } },
-} as const;
-
-type RequestingMembers = typeof requestingMembers;
-
-/** The names of the methods whose `request` has these traits. By default, all methods that make a request. */
-export type CloudRequestType<Traits = RequestTraits> = {
-  [Name in keyof RequestingMembers]: RequestingMembers[Name] extends { readonly request: Traits }
-    ? Name
-    : never;
-}[keyof RequestingMembers];
-
-export const traitsOfRequest = (
-  type: CloudRequestType,
-): RequestingMembers[CloudRequestType]['request'] => requestingMembers[type].request;
-
-export const cloudRequests = Object.values(requestingMembers).flatMap((member) =>
-  'request' in member ? [member.request] : [],
-);
 
 export const isMethod = ({ type }: CloudMember): boolean => type.startsWith('(');
