@@ -2,27 +2,16 @@
 // with Preact in place of React. `vite build -c light-pages.config.ts --mode learn` builds one of them alone.
 import { fileURLToPath } from 'node:url';
 import { build, defineConfig, type Plugin, type UserConfig } from 'vite';
+import { leanZod } from './lean-zod.config.ts';
 import { generateScopedName, precompressedTightly, treeshake } from './size.config.ts';
 import { measuredReads } from './measured-reads.config.ts';
 
 const PAGES = ['learn', 'join'];
 const BUILT_IN = new URL('../../packages/lessons/src/commands/built-in.ts', import.meta.url);
+const SHORT_JSON = new URL('src/teach/learn/short-json.ts', import.meta.url);
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 const preact = (entry: string): string => fileURLToPath(import.meta.resolve(`preact/${entry}`));
-
-interface ProseNode {
-  readonly kind: string;
-  readonly text?: string;
-  readonly children?: readonly ProseNode[];
-}
-
-/** Writes paragraphs and the texts in them without their kind. `page-parts.ts` restores them. */
-function shortProse(_key: string, node: ProseNode | null | undefined): unknown {
-  if (node?.children === undefined) return node;
-  const children = node.children.map((child) => (child.kind === 'text' ? child.text : child));
-  return node.kind === 'paragraph' ? { children } : { ...node, children };
-}
 
 /** Puts the shipped lessons into learn.html, parsed, so that they need neither a request nor a parser. */
 const shippedLessons: Plugin = {
@@ -31,32 +20,10 @@ const shippedLessons: Plugin = {
     if (!filename.endsWith('learn.html')) return [];
     // Node imports the module in place, because it finds the lessons from there.
     const { deliveredLessons } = await import(BUILT_IN.href);
-    const children = JSON.stringify(deliveredLessons(), shortProse).replaceAll(
-      '<',
-      String.raw`\u003c`,
-    );
+    const { toShortJson } = await import(SHORT_JSON.href);
+    const children = toShortJson(deliveredLessons()).replaceAll('<', String.raw`\u003c`);
     const attrs = { type: 'application/json', id: 'lessons' };
     return [{ tag: 'script', attrs, children, injectTo: 'body' }];
-  },
-};
-
-/**
- * Every zod schema brings along its conversion to JSON Schema, its messages in English, and a guard against
- * data that refers to itself. The lessons' engine parses only its own JSON, and needs none of them.
- */
-const leanZod: Plugin = {
-  name: 'lean-zod',
-  transform: {
-    filter: {
-      id: /\/zod\/v4\/(?:core\/(?:to-json-schema|json-schema-processors|memoizer)|locales\/en)\.js$/u,
-    },
-    handler: (code) =>
-      Array.from(
-        code.matchAll(
-          /^export (?:default function|(?:const|function|class|\{ \w+ as) ([\w$]+))/gmu,
-        ),
-        ([, name]) => `export ${name === undefined ? 'default function' : `function ${name}`}() {}`,
-      ).join('\n'),
   },
 };
 
@@ -78,7 +45,7 @@ const configOf = (page: string, outDir = 'dist'): UserConfig => ({
       hostType === 'js' && file.endsWith('.css') ? { relative: true } : undefined,
   },
   worker: {
-    plugins: () => [leanZod],
+    plugins: () => leanZod,
     rolldownOptions: {
       // Making a schema has no effect, so those of messages that the engine never parses can go.
       treeshake: { ...treeshake, propertyReadSideEffects: false, manualPureFunctions: ['z'] },

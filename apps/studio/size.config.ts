@@ -37,7 +37,7 @@ export const precompressedTightly = precompressedBy((bytes) =>
 export const generateScopedName = (name: string, _file: string, css: string): string =>
   `_${name}_${hash('sha1', css).slice(0, 6)}`;
 
-const OUR_PACKAGES = /\/packages\/\w+\/src\//u;
+export const OUR_PACKAGES = /\/packages\/\w+\/src\//u;
 
 /** Our packages only define things, so the files that only the server uses can be left out. */
 export const treeshake = {

@@ -1,6 +1,7 @@
 /** The lessons and files that came with this page, from a server or inside a packed file. */
-import type { DeliveredLesson, Lecture } from '@stormglass/lessons';
+import type { Lecture } from '@stormglass/lessons';
 import { withBase } from '../../base/address/base-path.ts';
+import { fromShortJson } from './short-json.ts';
 
 const embedded = (id: string): string | undefined => document.getElementById(id)?.textContent;
 
@@ -9,22 +10,7 @@ export const packedEngine = embedded('engine-source');
 /** Whether the page is one file with one lesson or lecture, and has no server. */
 export const isPacked = packedEngine !== undefined;
 
-/** Undoes `shortProse` of light-pages.config.ts. A packed lesson is whole, and stays as it is. */
-function wholeProse(
-  _key: string,
-  node: { readonly children?: readonly unknown[] } | null,
-): unknown {
-  if (node?.children === undefined) return node;
-  const children = node.children.map((text) =>
-    typeof text === 'string' ? { kind: 'text', text } : text,
-  );
-  return { kind: 'paragraph', ...node, children };
-}
-
-export const embeddedLessons: readonly DeliveredLesson[] = JSON.parse(
-  embedded('lessons') ?? '[]',
-  wholeProse,
-);
+export const embeddedLessons = fromShortJson(embedded('lessons') ?? '[]');
 
 export const packedLecture: Lecture | undefined =
   JSON.parse(embedded('lecture') ?? 'null') ?? undefined;

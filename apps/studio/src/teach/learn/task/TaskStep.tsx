@@ -44,7 +44,7 @@ export function TaskText({ lesson, task }: TaskProps) {
           const toggle = () =>
             isOpen ? task.select({ isWriting: false }) : void task.attempt(each.solution, false);
           return (
-            <li key={each.digest}>
+            <li key={each.hash}>
               <SolutionCard
                 {...each}
                 lesson={lesson}
