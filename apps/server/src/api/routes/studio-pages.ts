@@ -5,7 +5,7 @@
 import { hash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { constants, gzipSync } from 'node:zlib';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import { addVary } from '../../http/answer.ts';
@@ -93,7 +93,8 @@ export class StudioPages {
     const html = readFileSync(path, 'utf8')
       .replaceAll(LINK_TO_BUILD, root)
       .replace(ROOT_ELEMENT, ROOT_ELEMENT + WITHOUT_FILES);
-    const variant = { html, gzipped: gzipSync(html), etag: `W/"${hash('sha1', html)}"` };
+    const gzipped = gzipSync(html, { level: constants.Z_BEST_COMPRESSION });
+    const variant = { html, gzipped, etag: `W/"${hash('sha1', html)}"` };
     this.#variants.set(key, variant);
     return variant;
   }
