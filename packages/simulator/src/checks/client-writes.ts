@@ -27,8 +27,8 @@ export class ClientWrites {
   constructor(history: SimHistory) {
     const byNumber = new Map<number, WriteRequest>();
     const byValue = new Map<string, readonly WriteRequest[]>();
-    /** By lock holder: the writes that its latest try was the first to send. */
-    const tries = new Map<string, readonly string[]>();
+    /** By lock holder: the id of the write that its latest try has made. */
+    const tries = new Map<string, string>();
     const locks = new Set<string>();
     for (const entry of history) {
       if (entry.kind === 'asked' && entry.write !== undefined) {
@@ -41,9 +41,12 @@ export class ClientWrites {
         if (request !== undefined) request.answer = entry;
       } else if (entry.kind === 'sent' && entry.capsule.kind === 'register') {
         const { key, holder, capsule } = entry;
-        const ids = capsule.writes.map((write) => idOfWrite(key, write));
-        const added = ids.filter((id) => !this.#requests.has(id));
-        if (holder !== undefined && added.length > 0) tries.set(holder, added);
+        // A try also carries the gateway's earlier writes that are still unanswered. Its own is the newest.
+        const own = capsule.writes
+          .filter((write) => !this.#requests.has(idOfWrite(key, write)))
+          .toSorted((a, b) => (a.counter ?? 0) - (b.counter ?? 0))
+          .at(-1);
+        if (holder !== undefined && own !== undefined) tries.set(holder, idOfWrite(key, own));
         for (const write of capsule.writes)
           this.#tie(key, write, byValue.get(JSON.stringify([key, write.value])) ?? []);
       } else if (
@@ -52,7 +55,8 @@ export class ClientWrites {
       ) {
         locks.add(`${entry.holder} ${entry.request}`);
         // Storage has refused the try. The answer is about the write that the gateway makes under the lock.
-        for (const id of tries.get(entry.holder) ?? []) this.#requests.set(id, []);
+        const refused = tries.get(entry.holder);
+        if (refused !== undefined) this.#requests.set(refused, []);
       }
     }
   }
