@@ -265,7 +265,7 @@ const schedulerCountCall = z.object({
 
 /**
  * A call or a sub-DAG has timed out, and the platform may have taken some of its time. Answered with
- * `executor.timeout-stands`, unless the attempt restarts instead. May arrive more than once.
+ * `executor.timeout-stands`, unless the attempt restarts or the run fails instead. May arrive more than once.
  */
 const schedulerTimedOut = z.object({
   type: z.literal('scheduler.timed-out'),
@@ -309,6 +309,8 @@ const schedulerProgress = z.object({
   finished: z.number(),
   /** The longest that one of the attempt's running calls has been stalled by storage, or for an instance. */
   stalledUs: z.number().optional(),
+  /** Like `stalledUs`, but with all of a call's long waits added up. */
+  totalStalledUs: z.number().optional(),
   /** One of those calls is sleeping, or waiting for a response or a message. */
   waitsOutside: z.boolean().optional(),
   /** The time until the run's deadline, by the executor's running time. */

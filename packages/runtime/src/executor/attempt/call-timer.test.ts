@@ -18,22 +18,29 @@ test.each([
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type } }]);
 });
 
-test.each([10, 250])('[QUEUE4] a loop of reads of %i ms is to blame for its timeout', (readMs) => {
-  const stage = new ExecutorStage('w1', 'lww');
-  stage.start();
-  const [call] = stage.calls;
-  for (let read = 0; read < 1_000 / readMs; read += 1) {
-    call.request(GET, () => {});
-    stage.advance(readMs);
-    const [{ request, session }] = stage.take('cache.get');
-    stage.executor.receive({ type: 'cache.get-result', request, session, found: ['absent'] });
-  }
-  call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
-  const [{ request, stalledUs }] = stage.take('scheduler.timed-out');
-  expect(stalledUs).toBe(readMs === 10 ? 0 : 1_000_000);
-  stage.executor.receive({ type: 'executor.timeout-stands', request });
-  expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'timeout' } }]);
-});
+test.each([10, 250])(
+  '[QUEUE4] the scheduler judges a timeout after reads of %i ms each',
+  (readMs) => {
+    const stage = new ExecutorStage('w1', 'lww');
+    stage.start();
+    const [call] = stage.calls;
+    for (let read = 0; read < 1_000 / readMs; read += 1) {
+      call.request(GET, () => {});
+      stage.advance(readMs);
+      const [{ request, session }] = stage.take('cache.get');
+      stage.executor.receive({ type: 'cache.get-result', request, session, found: ['absent'] });
+    }
+    stage.executor.receive({ type: 'executor.probe', invocation: 'i1', attempt: 1 });
+    expect(stage.take('scheduler.progress')[0].totalStalledUs).toBe(
+      readMs === 10 ? undefined : 1_000_000,
+    );
+    call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
+    const [{ request, stalledUs }] = stage.take('scheduler.timed-out');
+    expect(stalledUs).toBe(readMs === 10 ? 0 : 1_000_000);
+    stage.executor.receive({ type: 'executor.timeout-stands', request });
+    expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'timeout' } }]);
+  },
+);
 
 test.each([
   ['has computed', 30_000, []],

@@ -186,6 +186,11 @@ export class CallTimer {
     return this.#ownStallsUs + this.#stallUntil(this.#clock.nowUs());
   }
 
+  /** {@link stallsUs} without the time that the function has computed, which it may do while its requests wait. */
+  totalStalledUs(): number {
+    return Math.max(0, this.stallsUs() - this.computedMs * 1_000);
+  }
+
   #stallUntil(nowUs: number): number {
     const waitUs = nowUs - this.#sinceUs;
     const isForStorage = this.#awaited > this.#awaitedOutside;

@@ -508,12 +508,13 @@ export class Invocations {
     const invocation: Owned | undefined = this.current(message);
     if (invocation === undefined) return;
     const { attempt } = invocation;
-    const { executor, stalledUs = 0, leftUs } = message;
+    const { executor, stalledUs = 0, totalStalledUs = 0, leftUs } = message;
     if (leftUs !== undefined && invocation.request.isAccepted === true) {
       const lagUs = this.#ports.clock.nowUs() + leftUs - deadlineUsOf(invocation);
       if (lagUs >= WAIT_STALL_MS * 1_000) attempt.processPauses?.noteLag(lagUs);
     }
     attempt.stalledUs = Math.max(attempt.stalledUs, stalledUs);
+    attempt.totalStalledUs = Math.max(attempt.totalStalledUs, totalStalledUs);
     if (message.waitsOutside === true)
       this.queue.functionQueueOf(invocation).onWaitsOutside(attempt);
     // Acknowledge the attempt here too, in case its `scheduler.started` message was lost.
@@ -737,6 +738,7 @@ export class Invocations {
     const judged = this.#judge(invocation, { kind: 'call', report: message });
     if (judged.type === 'run-again')
       this.#restart(invocation, { cause: 'excuse', reason: lostReason(judged.cause) });
+    else if (judged.type === 'fail') this.end(invocation.id, judged.failure);
     else this.#ports.transport.send(from, { type: 'executor.timeout-stands', request });
   }
 

@@ -15,12 +15,15 @@ const FACTS = {
   mayLoop: false,
   heldUpUs: 0,
   stalledUs: 0,
+  totalStalledUs: 0,
   serverPauseUs: 0,
 };
 const lost = { count: 1, hasHeldRequest: false, key: 'k', keys: new Set(['k']) };
 const isAccepted = true;
 /** The timeout of a call that had 100 ms. */
-const call = (report) => ({ occasion: { kind: 'call', report: { spanUs: 100_000, ...report } } });
+const call = (report) => ({
+  occasion: { kind: 'call', report: { spanUs: 100_000, stalledUs: 0, ...report } },
+});
 
 test.each([
   [{}, {}, 'stands'],
@@ -41,6 +44,11 @@ test.each([
   [{ lostUs: 500_001 }, {}, 'unavailable'],
   [{ waitedUs: 1 }, { stalledUs: 499_999 }, 'stands'],
   [{ waitedUs: 1 }, { stalledUs: 500_000 }, 'unavailable'],
+  [{}, { stalledUs: 200_000, totalStalledUs: 500_000 }, 'stands'],
+  [{}, { stalledUs: 200_000, totalStalledUs: 500_001 }, 'unavailable'],
+  [{}, { totalStalledUs: 500_001, occasion: { kind: 'failure' } }, 'unavailable'],
+  [{}, { totalStalledUs: 500_001, occasion: { kind: 'failure' }, leftUs: 20_001 }, 'stands'],
+  [{}, { totalStalledUs: 500_001, isAccepted }, 'stands'],
 
   [{}, { isAccepted, stalledUs: 99_999 }, 'stands'],
   [{}, { isAccepted, stalledUs: 100_000 }, 'run-again'],
@@ -53,7 +61,10 @@ test.each([
 
   [{}, call({ cutShortUs: 9_999 }), 'stands'],
   [{}, call({ cutShortUs: 10_000 }), 'run-again'],
-  [{}, call({ stalledUs: 90_000 }), 'stands'],
+  [{}, call({ stalledUs: 50_000 }), 'stands'],
+  [{}, call({ stalledUs: 50_001 }), 'unavailable'],
+  [{}, call({ stalledUs: 50_001, cutShortUs: 10_000 }), 'run-again'],
+  [{ excuses: 5 }, { ...call({ stalledUs: 90_000 }), isAccepted }, 'stands'],
   [{}, { ...call({ stalledUs: 10_000 }), isAccepted }, 'run-again'],
   [{}, { ...call({ workerStillUs: 40_001 }), serverPauseUs: 50_000 }, 'stands'],
   [{}, { ...call({ workerStillUs: 40_000 }), serverPauseUs: 50_000 }, 'run-again'],

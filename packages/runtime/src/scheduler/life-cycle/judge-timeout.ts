@@ -69,6 +69,8 @@ export interface TimeFacts {
   readonly heldUpUs: number;
   /** The longest that a call of the attempt has waited for storage or for an instance. */
   readonly stalledUs: number;
+  /** Like `stalledUs`, but with all of a call's long waits added up. */
+  readonly totalStalledUs: number;
   /** How long the server has been paused during the attempt. */
   readonly serverPauseUs: number;
 }
@@ -86,7 +88,27 @@ export function judgeTimeout(time: RunTime, facts: TimeFacts): Judgement {
   if (failure !== undefined) return { type: 'fail', failure };
   const mayRunAgain = occasion.kind !== 'failure' && (status === 'running' || status === 'pinning');
   const cause = mayRunAgain ? excuseOf(time, facts) : undefined;
-  return cause === undefined ? STANDS : { type: 'run-again', cause };
+  if (cause !== undefined) return { type: 'run-again', cause };
+  const stalled = stalledFailureOf(facts);
+  return stalled === undefined ? STANDS : { type: 'fail', failure: stalled };
+}
+
+/**
+ * The failure of a synchronous run whose time went mostly into several long waits, so that its caller may
+ * repeat it. An accepted run is only excused for such waits, a limited number of times. A platform fault would
+ * queue it again, and an endless loop of slow flushes would then run for days.
+ */
+function stalledFailureOf(facts: TimeFacts): Failure | undefined {
+  const { occasion } = facts;
+  if (facts.isAccepted || (occasion.kind !== 'call' && facts.leftUs > EARLY_US)) return undefined;
+  const { spanUs, stalledUs } =
+    occasion.kind === 'call'
+      ? occasion.report
+      : { spanUs: facts.timeoutMs * 1_000, stalledUs: facts.totalStalledUs };
+  if (stalledUs <= LOST_SHARE_MAX * spanUs) return undefined;
+  const [waitedMs, spanMs] = [Math.round(stalledUs / 1_000), Math.round(spanUs / 1_000)];
+  const detail = `It waited ${waitedMs} of ${spanMs} ms for storage or its worker, and its time ran out. Try again.`;
+  return { type: 'unavailable', detail, timedOutAfterMs: spanMs };
 }
 
 /**

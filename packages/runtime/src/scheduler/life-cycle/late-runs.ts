@@ -39,6 +39,7 @@ export function timeFactsOf(
     mayLoop: invocation.isolation.wasCutOff || history.isUntried(invocation.plan),
     heldUpUs: heldUpUs(invocation, fleet, nowUs),
     stalledUs: attempt.stalledUs,
+    totalStalledUs: attempt.totalStalledUs,
     serverPauseUs: attempt.processPauses?.ofServerUs() ?? 0,
   };
 }

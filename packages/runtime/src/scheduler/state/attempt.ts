@@ -57,6 +57,8 @@ export interface Attempt {
    * The longest that any of its calls has waited for storage or for an instance, according to probe replies.
    */
   readonly stalledUs: number;
+  /** Like `stalledUs`, but with all of a call's long waits added up. */
+  readonly totalStalledUs: number;
   /** Absent until it is placed. */
   readonly processPauses: ProcessPauses | undefined;
   /** When its last commit began. */
@@ -85,6 +87,7 @@ const newAttempt = (
   watched: undefined,
   grounds: undefined,
   stalledUs: 0,
+  totalStalledUs: 0,
   processPauses: undefined,
   committingUs: undefined,
   results: new SinkResults(plan.sinks),
