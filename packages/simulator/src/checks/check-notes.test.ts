@@ -130,6 +130,7 @@ test.each([
   ['has finished', {}, 'repeatable-read', ['t/k was changed, and has had no run']],
   ['is only accepted', { isAccepted: true }, 'repeatable-read', []],
   ['is unanswered', { outcome: 'unanswered' }, 'repeatable-read', []],
+  ['is unanswered', { outcome: 'unanswered' }, undefined, ['t/k was changed, and has had no run']],
   ['is only accepted', { isAccepted: true }, 'causal', ['t/k was changed, and has had no run']],
 ])(
   '[SIM40] a put that has no run, after a delete that %s (%j, at %s)',

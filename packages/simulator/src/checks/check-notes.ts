@@ -2,7 +2,7 @@
  * The promises of notes: a start runs once if and only if its starter commits, and a key trigger reads the
  * last change of each key, in no more runs than there were changes (docs/internals/commits.md#notes).
  */
-import { isCausal, type Key, START_LIMITS } from '@stormglass/core';
+import { DEFAULT_LEVEL, isCausal, type Key, START_LIMITS } from '@stormglass/core';
 import type { RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import {
@@ -180,7 +180,7 @@ function canLoseToDelete(
   requests: readonly RequestedEntry[],
   touches: readonly TouchStep[],
 ): boolean {
-  const isLastWriterWins = (at: number): boolean => !isCausal(touches[at]?.level ?? 'lww');
+  const isLastWriterWins = (at: number): boolean => !isCausal(touches[at]?.level ?? DEFAULT_LEVEL);
   return requests.some(
     ({ version }, at) =>
       version === null &&
