@@ -6,7 +6,6 @@
 import { type InvocationId, segmentOfId } from '@stormglass/core';
 import {
   ANSWER_TTL_MS,
-  hasOtherContent,
   identityAfterTimeOut,
   ignoreRefusal,
   INCLUDING_EXPIRED,
@@ -18,7 +17,7 @@ import {
 import type { ControlCluster } from '../ports/cluster.ts';
 import { within } from '../ports/within.ts';
 import type { Supersession } from '../protocol/accepted-records.ts';
-import { decodeDeliveryKey, hasTakenEvent } from '../protocol/delivery-key.ts';
+import { decodeDeliveryKey, hasTakenEvent, isOtherRequest } from '../protocol/delivery-key.ts';
 import { startedAtMsOf } from '../protocol/invocation-id.ts';
 import type { Member } from '../protocol/run-groups.ts';
 import type { RunRecord } from '../protocol/run-record.ts';
@@ -102,7 +101,7 @@ export class Supersessions {
     const own = decodeDeliveryKey(deliveryKey);
     const found = await this.#deps.cluster.gateway.recall(own.key, INCLUDING_EXPIRED);
     return (
-      found !== undefined && hasTakenEvent(found.answer) && hasOtherContent(found.identity, own)
+      found !== undefined && hasTakenEvent(found.answer) && isOtherRequest(own, found.identity)
     );
   }
 

@@ -1,9 +1,13 @@
 /**
- * Encodes the identity of an endpoint's request as a string, which its run's record keeps for a retry
+ * Encodes the identity of a request as a string, which its run's record keeps for a retry
  * (docs/internals/runs.md#redeliveries).
  */
 import {
+  differingParts,
+  hasOtherContent,
   type InvocationAnswer,
+  isKeyOfEndpoint,
+  isPlatformFault,
   isSuccessfulAnswer,
   type RequestIdentity,
 } from '@stormglass/runtime';
@@ -22,3 +26,15 @@ export function decodeDeliveryKey(text: string): RequestIdentity {
  */
 export const hasTakenEvent = (answer: InvocationAnswer): boolean =>
   (answer.checkpoint ?? answer.commit) !== undefined || isSuccessfulAnswer(answer);
+
+/** Whether two requests with the same idempotency key ask for different work. */
+export const isOtherRequest = (a: RequestIdentity, b: RequestIdentity): boolean =>
+  isKeyOfEndpoint(a.key) ? hasOtherContent(a, b) : differingParts(a, b).length > 0;
+
+/**
+ * Whether a repeat of the request may run after this answer. The API stores every failure under the
+ * idempotency key, except a fault of the platform.
+ */
+export const mayBeRedelivered = (deliveryKey: string, { failure }: InvocationAnswer): boolean =>
+  failure !== undefined &&
+  (isPlatformFault(failure) || isKeyOfEndpoint(decodeDeliveryKey(deliveryKey).key));

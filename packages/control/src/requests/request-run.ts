@@ -14,6 +14,7 @@ import type { RetryAnswer } from '../protocol/run-topics.ts';
 import { type BoundRequest, isStale } from '../runs/bound-request.ts';
 import type { Submission } from '../runs/calls.ts';
 import type { SubmitOptions } from '../runs/invocation-service.ts';
+import { asRepeatableCall } from './as-delivery.ts';
 import { bindGiven, type TargetName } from './bind-given.ts';
 import { bindHold, type PastTraces } from './bind-hold.ts';
 import { bindTarget, type RunOptions } from './bind-target.ts';
@@ -196,5 +197,9 @@ export function requestRun(
   if (body.drafted !== undefined || body.isDryRun === true || hasGiven(body))
     return requestTrial(services, target, body, caller);
   const bound = bindTarget[target.kind](services.catalog, target.name, body.raw, body.options);
-  return submit(services, bound, caller);
+  const { identity, isAsync = false } = caller;
+  // An accepted run outlasts a fault by itself, so its caller's repeats never start another run.
+  if (!bound.ok || identity === undefined || isAsync) return submit(services, bound, caller);
+  const request = asRepeatableCall(bound.value, identity, services.cluster);
+  return submit(services, succeed(request), caller);
 }

@@ -19,7 +19,6 @@ import {
   answeredIn,
   type Codec,
   hasDeclaredId,
-  hasOtherContent,
   idOfRequest,
   ignoreRefusal,
   INCLUDING_EXPIRED,
@@ -35,7 +34,7 @@ import {
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { InheritedRecord } from '../protocol/accepted-records.ts';
-import { decodeDeliveryKey, hasTakenEvent } from '../protocol/delivery-key.ts';
+import { decodeDeliveryKey, hasTakenEvent, isOtherRequest } from '../protocol/delivery-key.ts';
 import { startedAtMsOf } from '../protocol/invocation-id.ts';
 import { keySourceOf, nominalStartOf } from '../protocol/run-record.ts';
 import type { BoundRequest } from './bound-request.ts';
@@ -195,10 +194,7 @@ export class InheritedRequests {
     const earlier = this.#textOf(parts);
     if (!first || !last?.deliveryKey || !related.deliveryKey || !earlier) return succeed(request);
     const identity = decodeDeliveryKey(related.deliveryKey);
-    if (
-      !hasDeclaredId(identity) &&
-      hasOtherContent(decodeDeliveryKey(last.deliveryKey), identity)
-    ) {
+    if (!hasDeclaredId(identity) && isOtherRequest(decodeDeliveryKey(last.deliveryKey), identity)) {
       if (parseKeyedRequests(earlier).requests.some(({ outcome }) => outcome !== 'refused'))
         return fail(OTHER_CONTENT);
       this.clear(related.deliveryKey);

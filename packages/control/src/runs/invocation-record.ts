@@ -4,6 +4,7 @@
  */
 import { type EmittedEvent, problemOf } from '@stormglass/contract';
 import type { AcceptedInvocation } from '../protocol/accepted-records.ts';
+import { mayBeRedelivered } from '../protocol/delivery-key.ts';
 import { type InvocationTarget, type Program, withInvoked } from '../protocol/program.ts';
 import { NOT_KEPT, type RunRecord } from '../protocol/run-record.ts';
 import {
@@ -248,11 +249,12 @@ function timesOf(
 }
 
 /**
- * Only a retry needs the delivery key, so it is dropped from a successful run to save space in the history.
+ * Only a retry that may compete with a redelivery needs the delivery key. Other runs drop it, which saves space
+ * in the history.
  */
 function relatedToKeep({ related, answer }: InvocationRecord): RunRecord['related'] {
-  if (related?.deliveryKey === undefined || answer === undefined || answer.failure !== undefined)
-    return related;
+  if (related?.deliveryKey === undefined || answer === undefined) return related;
+  if (mayBeRedelivered(related.deliveryKey, answer)) return related;
   const { deliveryKey: _deliveryKey, ...rest } = related;
   return Object.keys(rest).length === 0 ? undefined : rest;
 }
