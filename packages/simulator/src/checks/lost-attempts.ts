@@ -23,8 +23,9 @@ export function lostAttemptsIn(history: SimHistory): ReadonlySet<string> {
       for (const [key, held] of entry.held)
         for (const dot of dotsOf(key, afterRestart(held, entry.start)))
           if (!makers.has(dot)) makers.set(dot, '');
-    if (kind !== 'write-result' && kind !== 'get-result' && kind !== 'stored') continue;
-    const attempt = kind === 'stored' ? '' : `${entry.invocation}.${entry.attempt}`;
+    const isOfAttempt = kind === 'write-result' || kind === 'get-result';
+    if (!isOfAttempt && kind !== 'stored' && kind !== 'replica-stored') continue;
+    const attempt = isOfAttempt ? `${entry.invocation}.${entry.attempt}` : '';
     for (const dot of dotsOf(entry.key, entry.capsule)) {
       const maker = makers.get(dot);
       if (maker === undefined) {

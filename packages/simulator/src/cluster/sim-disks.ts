@@ -14,10 +14,13 @@ import {
   DELETED_PREFIX,
   joinLayers,
   layerKeysOf,
+  parseReplicaKey,
   parseStoreKey,
   referenceCodec,
+  REPLICA_PREFIX,
   type ServerRolesOptions,
   type StoredCapsule,
+  type StoreEntry,
   USER_PREFIX,
 } from '@stormglass/runtime';
 import type { SimLifetime } from '../world/sim-lifetime.ts';
@@ -64,6 +67,17 @@ export function heldOnDisk(
   }
   return held;
 }
+
+/** The values that replicas have saved among these entries. A key may have several. */
+export const replicaValuesIn = (
+  entries: readonly StoreEntry[],
+  codec: Codec<StoredCapsule>,
+): readonly (readonly [Key, Capsule])[] =>
+  entries.flatMap((entry) => {
+    if (!entry.key.startsWith(REPLICA_PREFIX)) return [];
+    const { key, node } = parseReplicaKey(entry.key);
+    return node === undefined ? [] : [[key, codec.decode(entry.bytes)] as const];
+  });
 
 export const heldOnDisks = (server: SimServer): ReadonlyMap<Key, Capsule> =>
   new Map(

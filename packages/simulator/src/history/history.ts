@@ -258,9 +258,9 @@ export interface SentEntry {
   readonly capsule: Capsule;
 }
 
-/** With machines: the engine has taken this value. */
+/** With machines: the engine has taken this value, from the key's owner or from one of its replicas. */
 export interface StoredEntry {
-  readonly kind: 'stored';
+  readonly kind: 'stored' | 'replica-stored';
   readonly atUs: number;
   readonly key: Key;
   readonly capsule: Capsule;
@@ -343,6 +343,7 @@ const repeating: ReadonlySet<HistoryEntry['kind']> = new Set([
   'write-result',
   'sent',
   'stored',
+  'replica-stored',
   'held',
   'start',
   'disturbance',

@@ -9,15 +9,13 @@ import {
   type Batch,
   CONTROLLER,
   type MachineEnd,
-  parseReplicaKey,
   parseStoredCapsule,
-  REPLICA_PREFIX,
   plainDataCodec,
   type RoleMessage,
   startEntry,
   type StoreName,
 } from '@stormglass/runtime';
-import { heldOnDisk, sharedReferences } from '../cluster/sim-disks.ts';
+import { heldOnDisk, replicaValuesIn, sharedReferences } from '../cluster/sim-disks.ts';
 import { type Host, hostsOf } from '../schedule/machines-plan.ts';
 import { isServiceKey } from '../schedule/service-steps.ts';
 import { SimDisk } from '../world/sim-store.ts';
@@ -234,10 +232,8 @@ export class SimMachines {
     const codec = codecOf(parseStoredCapsule);
     const held = new Map(heldOnDisk(disk, codec, generation));
     // A new generation has yet to recall what the replicas have taken.
-    for (const entry of entries.filter(({ key }) => key.startsWith(REPLICA_PREFIX))) {
-      const { key, node } = parseReplicaKey(entry.key);
-      if (node !== undefined) held.set(key, joinCopies(held.get(key), codec.decode(entry.bytes)));
-    }
+    for (const [key, capsule] of replicaValuesIn(entries, codec))
+      held.set(key, joinCopies(held.get(key), capsule));
     for (const key of held.keys()) if (isServiceKey(key)) held.delete(key);
     return held;
   }
@@ -334,10 +330,13 @@ export class SimMachines {
     }
     const disk = new SimDisk();
     for (const { key, bytes } of entries) disk.entries.set(key, bytes);
-    for (const [key, capsule] of heldOnDisk(disk, codecOf(parseStoredCapsule), this.#generation)) {
+    const codec = codecOf(parseStoredCapsule);
+    for (const [key, capsule] of heldOnDisk(disk, codec, this.#generation)) {
       if (isServiceKey(key)) this.#onMoment('committed');
       else record({ kind: 'stored', atUs: queue.nowUs, key, capsule });
     }
+    for (const [key, capsule] of replicaValuesIn(entries, codec))
+      record({ kind: 'replica-stored', atUs: queue.nowUs, key, capsule });
   }
 
   /**

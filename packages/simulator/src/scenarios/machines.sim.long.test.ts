@@ -2,6 +2,7 @@
 import { type ConsistencyLevel, allLevels, must, valueOf, versionOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { violationsIn } from '../checks/check-workload.ts';
+import { lostAttemptsIn } from '../checks/lost-attempts.ts';
 import { type MachinesHandle, type MachinesOptions, runMachines } from '../run/run-machines.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
 import { FAULT_FREE_SCENARIO, type ClientStep, type Scenario } from '../schedule/scenario.ts';
@@ -334,4 +335,16 @@ test('a client continues when a full engine refuses its request for replicas', a
   };
   const { history } = await play(scenarioOf([steps], [full]));
   expect(history.find((entry) => entry.kind === 'replicas')?.holders).toHaveLength(1);
+});
+
+test('[SIM17] a merge that only a replica has stored under its own dot is not taken for lost', async () => {
+  const adds = Array.from({ length: 30 }, (_, at) => calling(`a${at}`, 'lww', [{ add: COUNTER }]));
+  const steps: readonly ClientStep[] = [
+    calling('first', 'lww', [{ add: COUNTER }]),
+    { do: 'replicate', key: COUNTER, count: 3 },
+    { do: 'wait', durationMs: PAUSE_MS },
+    ...adds,
+  ];
+  const { history, failures } = await play(scenarioOf([steps]));
+  expect([failures, [...lostAttemptsIn(history)]]).toEqual([[], []]);
 });
