@@ -1,5 +1,5 @@
 // Validated commits while storage nodes are taken over, machines die and the cluster is compacted.
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { allLevels } from '@stormglass/core';
 import { runSchedule } from '../run/run-schedule.ts';
 import { hostsOf, type MachineFault } from '../schedule/machines-plan.ts';
@@ -125,6 +125,34 @@ test('[FETCH6] contending orders pay once each, and a safe request takes no lock
   expect((await playPayments({ scripts, clients: [[calling('look', 'l', 'lww')]] })).locks).toEqual(
     [],
   );
+});
+
+describe('[VAL12] a compaction begins while a run that has paid holds its lock', () => {
+  const compaction: PlannedFault = { id: 'compaction', kind: 'compaction', atMs: BEGIN_MS + 100 };
+  const crash = (machine: string): PlannedFault => ({
+    ...{ id: `crash of ${machine}`, kind: 'crash', machine, restartAfterMs: 50 },
+    when: { atMs: BEGIN_MS + 300 },
+  });
+
+  test.each([
+    ['for less than the grace period', 500, []],
+    ['for longer than the grace period', 3_000, []],
+    ['and its worker dies', 1_500, [crash('w1'), crash('w2')]],
+  ])('%s', async (_, workMs, faults) => {
+    const scripts: Play['scripts'] = {
+      *order(delayMs) {
+        yield* pay(yield* draw('tickets'));
+        yield* work(Number(delayMs));
+      },
+    };
+    const later = (at: number): ClientStep[] => [
+      { do: 'wait', durationMs: 50 + 40 * at },
+      calling('order', `later${at}`, SERIAL, [0]),
+    ];
+    const clients = [[calling('order', 'first', SERIAL, [workMs])], ...times(3, later)];
+    const played = await playPayments({ scripts, clients, faults: [compaction, ...faults] });
+    expect([played.paid, played.faults['compaction']]).toEqual([[1, 2, 3, 4], 1]);
+  });
 });
 
 test('[FETCH6] runs that lock two keys in opposite orders all end', async () => {

@@ -327,7 +327,7 @@ export class Invocations {
 
   /** Places the attempt and starts it. If no worker is available, the attempt waits in the queue. */
   #begin(invocation: Owned): void {
-    if (this.#parked.isPaused) {
+    if (this.#isPausedFor(invocation)) {
       this.#park(invocation, this.#ports.clock.nowUs());
       return;
     }
@@ -446,7 +446,7 @@ export class Invocations {
    */
   pause(): void {
     this.#parked.pause();
-    const invocations = [...this.#inFlight.values()];
+    const invocations = [...this.#inFlight.values()].filter((one) => this.#isPausedFor(one));
     // Stop waiting for locks. A lock grant carries versions, which are not valid across a compaction.
     for (const { attempt } of invocations)
       if (attempt.state.status === 'locking') attempt.state = WAITING;
@@ -457,11 +457,25 @@ export class Invocations {
     }
   }
 
+  /**
+   * Whether a compaction has to wait for the run's end. The run has sent a request that rests on its locks.
+   * Without them, its next attempt could read other values, and would stop at a different request.
+   */
+  delaysCompaction({ id, externalEffects }: Invocation): boolean {
+    return (
+      externalEffects.senders !== undefined && mayRestart(externalEffects) && this.locks.has(id)
+    );
+  }
+
+  #isPausedFor(invocation: Invocation): boolean {
+    return this.#parked.isPaused && !this.delaysCompaction(invocation);
+  }
+
   /** Stops the attempts that are in progress. They count toward neither the attempt limit nor the timeout. */
   interrupt(): void {
     const reason = lostReason('The cluster was compacted.');
     for (const invocation of [...this.#inFlight.values()])
-      if (isInProgress(invocation.attempt))
+      if (isInProgress(invocation.attempt) && this.#isPausedFor(invocation))
         this.#replace(invocation, { cause: 'compaction', reason })?.();
   }
 
@@ -483,6 +497,8 @@ export class Invocations {
   }
 
   #park(invocation: Owned, sinceUs: number): void {
+    // A run may have taken locks since the pause began. Others that delay the compaction may need them.
+    this.gate.unlock(invocation);
     this.queue.delete(invocation);
     this.#parts.watch.end(invocation);
     this.#parked.add(invocation, sinceUs);
@@ -865,7 +881,7 @@ export class Invocations {
     );
     const { lost } = invocation.contention;
     const hasLocks = !takesLocks && this.locks.has(invocation.id);
-    if (lost === undefined || this.#parked.isPaused || hasLocks) this.#begin(invocation);
+    if (lost === undefined || this.#isPausedFor(invocation) || hasLocks) this.#begin(invocation);
     else this.#beginWithLocks(invocation, lost);
   }
 
@@ -996,7 +1012,8 @@ export class Invocations {
     invocation.time = afterRestart(invocation, rule, nowUs);
     if (!rule.isCounted) invocation.isolation = afterMove(invocation.isolation, restart.isCutOff);
     if (rule.needsTimer) this.#parts.watch.begin(invocation);
-    const keeps = rule.locks === 'kept' || (restart.keepsLocks === true && !this.#parked.isPaused);
+    const keeps =
+      rule.locks === 'kept' || (restart.keepsLocks === true && !this.#isPausedFor(invocation));
     // The locks came with early values that may be lost, so the run releases them and requests them again.
     const isEarly = this.#parts.early.has(invocation);
     if (isEarly) invocation.contention = afterEarlyRestart(invocation.contention);

@@ -42,7 +42,7 @@ export class Pause {
       const isRunning = invocations.inFlight().some(({ attempt }) => isInProgress(attempt));
       if (isRunning && ports.clock.nowUs() < untilUs) return false;
       invocations.interrupt();
-      return true;
+      return !invocations.inFlight().some((one) => invocations.delaysCompaction(one));
     });
   }
 
