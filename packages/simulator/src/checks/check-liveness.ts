@@ -12,6 +12,7 @@ import type { Scenario } from '../schedule/scenario.ts';
 import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
 import { isAppending } from '../workload/appending-functions.ts';
 import { OF_CALLS } from './check-flows.ts';
+import { mayHaveLostLocks } from './lost-locks.ts';
 import type { Violation } from './violation.ts';
 
 /**
@@ -96,6 +97,13 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
         if (
           entry.failure?.type === 'retry-does-not-fit' &&
           (committing.has(entry.key) || billing.has(entry.key))
+        )
+          return hang(entry, faults);
+        // Only a transaction's request carries a value that another run can change.
+        if (
+          entry.failure?.type === 'retry-does-not-fit' &&
+          isTransaction(entry.invocation) &&
+          mayHaveLostLocks(entry, history, scenario)
         )
           return hang(entry, faults);
         if (wasBehindBacklog(entry, history)) return hang(entry, faults);

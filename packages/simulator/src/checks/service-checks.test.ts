@@ -96,6 +96,18 @@ test('[SIM19] a run loses its validation for good only after six attempts, or in
   expect(after(5)).toEqual(['needless-failure']);
 });
 
+test.each([
+  [{ kind: 'crash', machine: 's1' }, 2, []],
+  [{ kind: 'crash', machine: 's1' }, 0, ['needless-failure']],
+  [{ kind: 'crash', machine: 'w1' }, 2, ['needless-failure']],
+  [{ kind: 'compaction' }, 2, ['needless-failure']],
+])('[SIM43] a run stops at a different request after %j at %i s', (planned, atS, expected) => {
+  const stopped = waited(1, 3, 'retry-does-not-fit', { attempts: 2, invocation: 'txn-queue0-0' });
+  const scenario = { ...FAULT_FREE_SCENARIO, faults: [{ id: 'f', ...planned }] };
+  const history = [fault(atS, atS + 0.1, { fault: 'f' }), stopped];
+  expect(kindsOf(checkLiveness(history, scenario))).toEqual(expected);
+});
+
 describe('lists', () => {
   const call = 'w1/e1#lister.1.n1';
   const called = { kind: 'called', call };
