@@ -267,6 +267,18 @@ describe('simulated network', () => {
     expect(arrivals({ duplicateShare: 0.5, slowShare: 0.0001 }).get('storage.forget')).toBe(plain);
   });
 
+  test('a lossy partition loses no answer to a request that is sent only once', () => {
+    const { network, recorder, texts, runAll } = networkOf('once');
+    network.attach(recorder('executor/w1/e1'), new SimLifetime('w1'));
+    const scheduler = network.transportOf('scheduler', new SimLifetime('control'));
+    network.cut('control', 'w1');
+    const answers = ['fetched', 'streamed', 'locked', 'signed', 'linked'];
+    for (const name of [...answers, 'flushed'])
+      scheduler.send('executor/w1/e1', { type: `executor.${name}`, request: 1 });
+    runAll();
+    expect(texts()).toEqual(answers.map((name) => `executor.${name}`));
+  });
+
   test('messages that may repeat may overtake each other; others keep their order', () => {
     const { network, received, recorder, runAll } = networkOf('loose', { reorderShare: 0.5 });
     network.attach(recorder('cache/w1'), new SimLifetime('w1'));

@@ -468,11 +468,17 @@ const repeatable: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.replicas',
 ]);
 
-/** Sent once, since a worker's link loses nothing (docs/internals/runs.md#requests-of-functions). */
+/**
+ * A request that is sent only once, and its answers. A worker's link loses a message only together with the
+ * worker (docs/internals/runs.md#requests-of-functions).
+ */
 const neverLost: ReadonlySet<RoleMessage['type']> = new Set([
   'scheduler.outbound',
   'executor.fetched',
   'executor.streamed',
+  'executor.locked',
+  'executor.signed',
+  'executor.linked',
 ]);
 
 const mayRepeat = ({ type }: RoleMessage): boolean => repeatable.has(type);
