@@ -331,12 +331,10 @@ export function mapArguments(
 ): ArgumentMap {
   const changed: ArgumentMap = new Map();
   for (const [node, parameters] of args) {
-    const entries = Array.from(
-      parameters,
-      ([name, one]) =>
-        [name, 'ref' in one ? one : { ...one, value: change(one.value, name) }] as const,
-    );
-    changed.set(node, new Map(entries));
+    const entries: typeof parameters = new Map();
+    for (const [name, one] of parameters)
+      entries.set(name, 'ref' in one ? one : { ...one, value: change(one.value, name) });
+    changed.set(node, entries);
   }
   return changed;
 }

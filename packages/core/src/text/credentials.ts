@@ -70,12 +70,15 @@ const OWN_NAME = /^(?:password|passwd|passphrase|secret|cookie)$/iu;
 export const CREDENTIALS_PER_RUN_MAX = 32;
 
 /** The values of a text's credentials that are to be masked under other names too. */
-export const credentialsIn = (text: string, place?: TextPlace): readonly string[] =>
-  findCredentials(text, place)
+export function credentialsIn(text: string, place?: TextPlace): readonly string[] {
+  const spans = findCredentials(text, place);
+  if (spans.length === 0) return [];
+  return spans
     .filter(({ name, value }) => !/^[a-z]{0,11}$/u.test(value) || isPasswordName(name))
     .flatMap(({ value }) => [value, /^[\w-]+=([^;]+)/u.exec(value)?.[1] ?? ''])
     .filter(({ length }) => length >= DISTINCT_LENGTH_MIN && length <= DISTINCT_LENGTH_MAX)
     .filter((value) => !/\p{Cc}/u.test(value) && !OWN_NAME.test(value));
+}
 
 /** The spellings of credentials, for a `Mask`. */
 export const spelledCredentials = (

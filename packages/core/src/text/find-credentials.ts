@@ -2,6 +2,7 @@
  * Finds the values of credentials in any text: JSON, also inside a JSON string or cut off, URLs, forms and
  * log lines.
  */
+import { copyOfText } from './copy-of-text.ts';
 import { hasCredentialName, isCredentialName, type NamePlace } from './credential-names.ts';
 import { endOfString } from './mask.ts';
 
@@ -246,9 +247,21 @@ class Search {
   }
 }
 
+/** Every argument of every call is searched under its parameter's name, and those names are few. */
+const judgedNames = new Map<string, boolean>();
+const JUDGED_NAMES_MAX = 1_024;
+
+function mayNameCredentials(name: string): boolean {
+  const known = judgedNames.get(name);
+  if (known !== undefined) return known;
+  const verdict = /headers$/iu.test(name) || isCredentialName(name);
+  if (judgedNames.size === JUDGED_NAMES_MAX) judgedNames.clear();
+  if (name.length <= NAME_LENGTH_MAX) judgedNames.set(copyOfText(name), verdict);
+  return verdict;
+}
+
 export function findCredentials(text: string, place: TextPlace = {}): readonly Span[] {
   const { name = '' } = place;
-  const mayHave =
-    hasCredentialName(text) || /headers$/iu.test(name) || (name !== '' && isCredentialName(name));
+  const mayHave = hasCredentialName(text) || (name !== '' && mayNameCredentials(name));
   return mayHave ? new Search(text, 0, place).spans() : [];
 }

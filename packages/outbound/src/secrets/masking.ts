@@ -99,12 +99,14 @@ const maskOf = (masked: readonly Masked[]): Mask | undefined =>
 const isLeftOut = ({ bodies, mask, sealing }: OfRun, json: string): boolean =>
   bodies || json.length * (mask.size + sealing.size) > SEARCHED_LENGTH_MAX;
 
-const credentialsOf = (args: ArgumentMap): readonly string[] =>
-  [...args.values()].flatMap((parameters) =>
-    [...parameters].flatMap(([name, one]) =>
-      'value' in one ? credentialsIn(one.value, { name }) : [],
-    ),
-  );
+function credentialsOf(args: ArgumentMap): readonly string[] {
+  const all: string[] = [];
+  for (const parameters of args.values()) {
+    for (const [name, one] of parameters)
+      if ('value' in one) for (const found of credentialsIn(one.value, { name })) all.push(found);
+  }
+  return all;
+}
 
 /** The text of an entry whose events have these texts in place of their own. */
 function joinedText(
@@ -223,6 +225,7 @@ export class Masking implements RunMasking {
   }
 
   #learn(id: InvocationId, values: readonly string[]): void {
+    if (values.length === 0) return;
     const known = this.#runs.get(id)?.credentials ?? new Set();
     const found = [...new Set(values).difference(known)];
     const room = CREDENTIALS_PER_RUN_MAX - known.size;
@@ -264,8 +267,14 @@ export class Masking implements RunMasking {
 
   /** The same entry, unless it has something to mask. */
   readonly inEvent = (entry: LogEntry): LogEntry => {
-    const { at, kind, invocation, space, read, mergedAt, worker } = entry;
+    const { invocation } = entry;
     const run = invocation === undefined ? undefined : this.#runs.get(invocation);
+    const knowsNoValue = run === undefined && this.#current().recorded === undefined;
+    return knowsNoValue && !this.#suspects.has(entry) ? entry : this.#maskEvent(entry, run);
+  };
+
+  #maskEvent(entry: LogEntry, run: OfRun | undefined): LogEntry {
+    const { at, kind, invocation, space, read, mergedAt, worker } = entry;
     const inUse = this.#masksOf(run).filter(({ size }) => size > 0);
     const raw = inUse.length > 0 || run !== undefined ? entry.rawText() : '';
     const masks = inUse.filter((mask) => mask.mayBeIn(raw));
@@ -298,7 +307,7 @@ export class Masking implements RunMasking {
     const head = { at, kind, invocation, space, mergedAt, outcome: read?.outcome };
     const masked = encodedEntry({ ...head, text }, worker ?? '');
     return worker === undefined ? logEntry(at, { ...masked.event(), space }) : masked;
-  };
+  }
 
   /** Credentials are sealed, since a retry needs them. */
   inArguments(id: InvocationId, args: ArgumentMap): ArgumentMap {
