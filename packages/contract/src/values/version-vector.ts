@@ -16,6 +16,7 @@ export type VersionVector = Readonly<Record<string, number>>;
 
 export function toVersionVector(clock: VectorClock): VersionVector {
   if (clock.size < 2) return vectorOf(clock, clock.keys());
+  if (clock.size < MEMOIZED_SIZE_MIN) return vectorOf(clock, [...clock.keys()].toSorted());
   const known = vectors.get(clock);
   if (known !== undefined) return known;
   const vector = vectorFromLast(clock) ?? vectorOf(clock, [...clock.keys()].toSorted());
@@ -24,6 +25,8 @@ export function toVersionVector(clock: VectorClock): VersionVector {
   return vector;
 }
 
+/** A smaller vector is cheaper to build than to memoize. */
+const MEMOIZED_SIZE_MIN = 4;
 /** Memoized, because many events report the same version. */
 const vectors = new WeakMap<VectorClock, VersionVector>();
 /** The clock of several writers that was converted last. */

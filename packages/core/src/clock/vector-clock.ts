@@ -38,8 +38,16 @@ export function compareClocks(a: VectorClock, b: VectorClock): Ordering {
   return bCoversA ? 'before' : 'concurrent';
 }
 
-export const clocksEqual = (a: VectorClock, b: VectorClock): boolean =>
-  covers(a, b) && covers(b, a);
+export function clocksEqual(a: VectorClock, b: VectorClock): boolean {
+  if (a === b) return true;
+  let common = 0;
+  for (const [writer, count] of a) {
+    const other = b.get(writer);
+    if ((other ?? 0) !== count) return false;
+    if (other !== undefined) common += 1;
+  }
+  return common === b.size || covers(a, b);
+}
 
 /** The pointwise maximum; `a` itself when `b` adds nothing. */
 export function joinClocks(a: VectorClock, b: VectorClock): VectorClock {

@@ -3,8 +3,9 @@
  */
 import { levelTraits } from '../base/consistency-level.ts';
 import type { Key } from '../base/ids.ts';
+import { type Dependencies, NO_DEPENDENCIES } from '../clock/dependencies.ts';
 import { covers, type VectorClock } from '../clock/vector-clock.ts';
-import { entriesToJoin, joinEntries, writableMap } from '../collections/grown-map.ts';
+import { copyOfMap, entriesToJoin, joinEntries, writableMap } from '../collections/grown-map.ts';
 import { versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule } from '../lattice/capsule.ts';
 import { phantomOf, rangeVersionsOf } from './ranges.ts';
@@ -60,14 +61,17 @@ export function writtenByEither(a: Session, b: Session): Pick<Session, 'writtenB
 }
 
 /** By key or range name, the version that storage must still have. `undefined` if the commit is not validated. */
-export function versionsToValidate(session: Session): Map<Key, VectorClock> | undefined {
+export function versionsToValidate(session: Session): Dependencies | undefined {
   if (!isValidating(session)) return undefined;
-  const versions = new Map(session.validated);
-  if (!levelTraits[session.level].validatesAll) return versions;
-  for (const [key, { version, isAhead }] of session.reads) {
-    if (isAhead !== true) versions.set(key, staler(versions.get(key) ?? version, version));
+  const { level, reads, ranges, validated = NO_DEPENDENCIES } = session;
+  if (!levelTraits[level].validatesAll || (reads.size === 0 && ranges === undefined))
+    return validated;
+  const versions = copyOfMap(validated);
+  for (const [key, { version, isAhead }] of reads) {
+    if (isAhead !== true) versions.set(key, staler(validated.get(key) ?? version, version));
   }
-  for (const [name, version] of rangeVersionsOf(session)) versions.set(name, version);
+  if (ranges !== undefined)
+    for (const [name, version] of rangeVersionsOf(session)) versions.set(name, version);
   return versions;
 }
 

@@ -44,8 +44,9 @@ export function validateReads(
   };
   for (const [key, version] of reads ?? []) {
     const owner = ownerOf(key);
-    const part = (byOwner.get(owner) ?? new Map<Key, VectorClock>()).set(key, version);
-    byOwner.set(owner, part);
+    let part = byOwner.get(owner);
+    if (part === undefined) byOwner.set(owner, (part = new Map()));
+    part.set(key, version);
     if (part.size === KEYS_PER_TURN_MAX) send(owner, part);
   }
   for (const [owner, part] of byOwner) send(owner, part);
