@@ -6,10 +6,14 @@
 import {
   type Capsule,
   type CapsuleOrAbsent,
+  clocksEqual,
   copyOfText,
   type Failure,
   hasValue,
   must,
+  nextExpiryMs,
+  type VectorClock,
+  versionOf,
   withoutEmptyMaps,
 } from '@stormglass/core';
 import { memoryBytesOf } from '../../encoding/capsule-size.ts';
@@ -43,6 +47,8 @@ interface Entry {
   /** Set if the record is unreadable. A write that replaces the value treats it as absent. */
   damage?: Failure | undefined;
   layers?: SavedLayers | undefined;
+  /** The value's version, once a validation has asked for it. A value with an expiry never has it here. */
+  version: VectorClock | undefined;
 }
 
 /** Entries visited by one eviction pass, which keeps the pass short when few are evictable. */
@@ -64,6 +70,9 @@ function withOwnValues(capsule: Capsule): Capsule {
 
 /** Estimated memory overhead of one entry and its capsule. */
 const ENTRY_BYTES = 200;
+
+/** Estimated memory of a version vector. */
+const versionBytesOf = ({ size }: VectorClock): number => (size === 0 ? 0 : 160 + 32 * size);
 
 const entryBytesOf = (storeKey: string, value: CapsuleOrAbsent): number =>
   ENTRY_BYTES + storeKey.length + (value === 'absent' ? 0 : memoryBytesOf(value));
@@ -100,6 +109,20 @@ export class DurableValues {
     return entry.value;
   }
 
+  /** Whether the key is in memory with this version, and with a value that never expires. */
+  isLasting(storeKey: string, version: VectorClock): boolean {
+    const entry = this.#entries.get(storeKey);
+    if (entry === undefined) return false;
+    entry.isUsed = true;
+    if (entry.version === undefined) {
+      if (nextExpiryMs(entry.value) < Infinity) return false;
+      entry.version = versionOf(entry.value);
+      entry.bytes += versionBytesOf(entry.version);
+      this.#bytes += versionBytesOf(entry.version);
+    }
+    return clocksEqual(entry.version, version);
+  }
+
   /** The failure from loading the key, if its record is damaged. The key must be loaded. */
   damageOf(storeKey: string): Failure | undefined {
     return this.#entries.get(storeKey)?.damage;
@@ -123,10 +146,12 @@ export class DurableValues {
     this.#bytes += bytes - (entry?.bytes ?? 0);
     if (entry !== undefined && !hasValue(entry.value)) this.#keysWithoutValue -= 1;
     if (!hasValue(value)) this.#keysWithoutValue += 1;
-    if (entry === undefined) this.#entries.set(storeKey, { value, bytes, isUsed: false });
+    if (entry === undefined)
+      this.#entries.set(storeKey, { value, bytes, isUsed: false, version: undefined });
     else {
       entry.value = value;
       entry.bytes = bytes;
+      entry.version = undefined;
       if (entry.damage !== undefined) entry.damage = undefined;
       entry.isUsed = true;
     }
@@ -252,6 +277,7 @@ export class DurableValues {
         value: 'absent',
         bytes: 0,
         isUsed: false,
+        version: undefined,
         damage: read.failure,
       });
       return;

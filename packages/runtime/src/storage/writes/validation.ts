@@ -120,16 +120,17 @@ export class Validation {
    * Handles `storage.validate`. A version that was read early passes only once it is durable, so that nothing
    * depends on a version that is later lost.
    */
-  onValidate(
-    { reads, commit }: MessageOf<'storage.validate'>,
-    reply: (failure?: Failure) => void,
-  ): void {
-    if (this.#areAtRest(reads)) {
+  onValidate(message: MessageOf<'storage.validate'>, reply: (failure?: Failure) => void): void {
+    // A key at rest passes now, as it would at another owner, even if the others have to wait.
+    const reads = new Map<Key, VectorClock>();
+    for (const [key, version] of message.reads)
+      if (!this.#isAtRest(key, version)) reads.set(key, version);
+    if (reads.size === 0) {
       reply();
       return;
     }
     this.withCurrent([...reads.keys()], () => {
-      const conflict = this.checkReads(reads, commit);
+      const conflict = this.checkReads(reads, message.commit);
       const unsaved = reads
         .entries()
         .find(([key, version]) => !isRangeName(key) && !this.#isDurable(key, version));
@@ -147,10 +148,20 @@ export class Validation {
    * restart, so the reply waits until the writes that are pending now are durable.
    */
   onLookBack(
-    { reads, withinUs = 0 }: MessageOf<'storage.validate'>,
+    { reads: all, withinUs = 0 }: MessageOf<'storage.validate'>,
     reply: (fields: Pick<MessageOf<'storage.write-result'>, 'versions' | 'ages'>) => void,
   ): void {
     const { values, ports, ranges } = this.#parts;
+    const reads = new Map<Key, VectorClock>();
+    // The keys at rest are current now, which may be earlier than the reply.
+    const atRest = { fromUs: -Infinity, untilUs: Infinity };
+    const arrivedUs = ports.clock.nowUs();
+    for (const [key, version] of all) {
+      if (this.#isAtRest(key, version)) {
+        atRest.fromUs = Math.max(atRest.fromUs, values.periods.changedUs(key));
+        atRest.untilUs = arrivedUs;
+      } else reads.set(key, version);
+    }
     const keys = withoutRanges(reads.keys());
     const stale = (): [Key, VectorClock][] =>
       keys.flatMap((key) => {
@@ -159,7 +170,7 @@ export class Validation {
       });
     this.withCurrent(keys, () => {
       const nowUs = ports.clock.nowUs();
-      let [fromUs, untilUs] = [-Infinity, nowUs];
+      let [fromUs, untilUs] = [atRest.fromUs, Math.min(atRest.untilUs, nowUs)];
       for (const [name, version] of reads) {
         const period = isRangeName(name)
           ? ranges.periodOf(name, version)
@@ -187,21 +198,18 @@ export class Validation {
   }
 
   /**
-   * The common case of the second round, in one pass: each key is in memory with this version, and has no
-   * pending or prepared write, no expiry and no replica. False says nothing about the outcome.
+   * The common case of the second round: the key is in memory with this version, and has no pending or
+   * prepared write, no expiry and no replica. False says nothing about the outcome.
    */
-  #areAtRest(reads: Dependencies): boolean {
+  #isAtRest(key: Key, version: VectorClock): boolean {
     const { values, admission, replication } = this.#parts;
-    for (const [key, version] of reads) {
-      if (isRangeName(key) || replication.owned.has(key)) return false;
-      const storeKey = userKeyOf(key);
-      const durable = values.durable.get(storeKey);
-      if (durable === undefined || values.groupCommit.pending(storeKey) !== undefined) return false;
-      if (admission.firstPreparedUs(key) < Infinity || nextExpiryMs(durable) < Infinity)
-        return false;
-      if (!clocksEqual(versionOf(durable), version)) return false;
-    }
-    return true;
+    if (isRangeName(key) || replication.owned.has(key)) return false;
+    const storeKey = userKeyOf(key);
+    return (
+      values.durable.isLasting(storeKey, version) &&
+      values.groupCommit.pending(storeKey) === undefined &&
+      admission.firstPreparedUs(key) === Infinity
+    );
   }
 
   /**
