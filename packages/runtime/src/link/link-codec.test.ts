@@ -2,7 +2,7 @@
 import { emptySession, registerOf } from '@stormglass/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { LinkDecoder, LinkEncoder } from './link-codec.ts';
+import { linkCodec, LinkDecoder, LinkEncoder } from './link-codec.ts';
 import { LINK_LIMITS } from './link-limits.ts';
 import { FrameParts } from './session-parts.ts';
 
@@ -19,6 +19,12 @@ const limits = record({
     entriesMax: upTo(12),
     largeEntriesMin: upTo(4),
     smallAgeMax: upTo(4),
+  }),
+  versions: record({
+    keysMin: upTo(2),
+    keysMax: upTo(5),
+    keyLengthMax: upTo(9),
+    writersMax: upTo(2),
   }),
   parts: record({ writesMax: upTo(3), keysMax: upTo(8) }),
 });
@@ -166,6 +172,49 @@ test('[WIRE5] a result is shortened only if no field would be lost', () => {
   for (const whole of [sink({ addedLater: 1 }), sink({}, { addedLater: 1 })])
     expect(encoder.encode(whole)).toEqual(whole);
 });
+
+const versions = [clockAt(1), clockAt(2), new Map([...clockAt(1), ['w2.1', 1]])];
+const validating = (validated: object) => sink({}, { level: 'serializable', validated });
+
+test('[WIRE5] numbered versions decode to themselves, in their order, whatever was refused', () => {
+  const step = record({
+    validated: byKey(constantFrom(...versions)),
+    isRefused: optional(constant(true)),
+  });
+  const steps = fc.array(step, { maxLength: 40, size: 'max' });
+  const property = fc.property(limits, steps, (drawn, drawnSteps) => {
+    const small = { ...LINK_LIMITS, versions: drawn.versions };
+    const { encoder } = linkCodec('worker', true, small);
+    const { decoder } = linkCodec('server', true, small);
+    for (const { validated, isRefused } of drawnSteps) {
+      const wire = encoder.encode(validating(validated));
+      const decoded = decoder.decode(structuredClone(isRefused ? encoder.reset() : wire));
+      if (isRefused) continue;
+      expect(decoded).toEqual(validating(validated));
+      expect([...decoded.message.session.validated.keys()]).toEqual([...validated.keys()]);
+    }
+  });
+  fc.assert(property, { numRuns: 60 });
+});
+
+test('[WIRE7] a worker sends a version to its own server once, and to others each time', () => {
+  const validated = new Map(Array.from({ length: 10 }, (_, at) => [`k${at}`, clockAt(at + 1)]));
+  const changed = new Map(validated).set('k3', clockAt(99));
+  const sizesOn = ({ encoder }: ReturnType<typeof linkCodec>) =>
+    [validated, validated, changed, changed].map(
+      (sent) => encoder.encode(validating(sent)).message.session.validated.size,
+    );
+  expect(sizesOn(linkCodec('worker', true))).toEqual([10, 0, 1, 0]);
+  expect(sizesOn(linkCodec('worker', false))).toEqual([10, 10, 10, 10]);
+});
+
+test.each([[[0]], [[-1, -1]], [[]]])(
+  '[WIRE7] the numbers %j do not fit one new version, and violate the protocol',
+  (versionNumbers) => {
+    const wire = { ...validating(new Map([['a', clockAt(1)]])), versionNumbers };
+    expect(() => new LinkDecoder('server').decode(wire)).toThrow(/version/u);
+  },
+);
 
 test('parts that are not followed by their message violate the protocol', () => {
   const small = { ...LINK_LIMITS, parts: { writesMax: 1, keysMax: 1 } };

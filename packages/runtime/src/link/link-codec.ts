@@ -16,6 +16,7 @@ import { packedMessage } from './packed-message.ts';
 import { PlanDecoder, PlanEncoder, type ShortStart } from './plan-interning.ts';
 import { type FrameParts, inParts, SessionAssembly } from './session-parts.ts';
 import { shortResult } from './short-result.ts';
+import { VersionDecoder, VersionEncoder } from './version-interning.ts';
 import { ServerValues, WorkerValues, type WrittenValues } from './written-values.ts';
 
 /**
@@ -28,11 +29,13 @@ export type LinkSide = 'server' | 'worker' | 'peer';
 const encoderTables = (limits: LinkLimits) => ({
   plans: new PlanEncoder(limits.plansMax),
   dependencies: new DependencyEncoder(limits.dependencies),
+  versions: new VersionEncoder(limits.versions),
 });
 
 const decoderTables = (limits: LinkLimits) => ({
   plans: new PlanDecoder(),
   dependencies: new DependencyDecoder(limits.dependencies),
+  versions: new VersionDecoder(limits.versions),
 });
 
 export class LinkEncoder {
@@ -83,7 +86,8 @@ export class LinkEncoder {
     const special = shortResult(frame) ?? inParts(frame, this.#limits.parts);
     if (special !== undefined) return special;
     const message = packedMessage(frame.message, this.#limits.packedEntriesMin);
-    return message === frame.message ? frame : { ...frame, message };
+    if (message !== frame.message) return { ...frame, message };
+    return this.#values === undefined ? frame : this.#tables.versions.encode(frame);
   }
 }
 
@@ -130,16 +134,16 @@ export class LinkDecoder {
   }
 
   #restored(wire: LinkFrame | WireMessage | ShortStart): LinkFrame {
-    const { plans, dependencies } = this.#tables;
+    const { plans, dependencies, versions } = this.#tables;
     if (wire.type === 'start') return plans.decode(wire);
-    return wire.type === 'message' ? dependencies.decode(wire) : wire;
+    return wire.type === 'message' ? versions.decode(dependencies.decode(wire)) : wire;
   }
 }
 
 /**
  * Creates the encoder and the decoder for one end of a link.
- * @param numbersValues whether to replace large written values by numbers. Set it only if the other end does
- * too.
+ * @param numbersValues whether to replace large written values and validated versions by numbers. Set it only
+ * if the other end does too.
  */
 export function linkCodec(
   side: LinkSide,

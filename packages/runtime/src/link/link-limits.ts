@@ -22,6 +22,16 @@ export interface LinkLimits {
     /** A small set is evicted after this many newer sets. */
     readonly smallAgeMax: number;
   };
+  readonly versions: {
+    /** A result with fewer versions to validate is sent as it is. */
+    readonly keysMin: number;
+    /** Size of the table of interned versions. It is emptied when it is full. */
+    readonly keysMax: number;
+    /** The version of a longer key is not interned. */
+    readonly keyLengthMax: number;
+    /** A version with more writers is not interned. */
+    readonly writersMax: number;
+  };
   /** A session with more writes, or more other entries, travels in parts of these sizes. */
   readonly parts: { readonly writesMax: number; readonly keysMax: number };
   readonly values: {
@@ -41,6 +51,7 @@ export const LINK_LIMITS: LinkLimits = {
   plansMax: 1_024,
   packedEntriesMin: PACKED_ENTRIES_MIN,
   dependencies: { keysMin: 16, entriesMax: 100_000, largeEntriesMin: 1_000, smallAgeMax: 64 },
+  versions: { keysMin: 8, keysMax: 8_192, keyLengthMax: 256, writersMax: 16 },
   parts: { writesMax: WRITES_PER_TURN_MAX, keysMax: KEYS_PER_TURN_MAX },
   values: { lengthMin: 256 * 1024, lengthMax: 64 * 1024 * 1024, pingsMax: 8 },
 };
