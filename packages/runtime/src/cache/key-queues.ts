@@ -161,6 +161,7 @@ export class KeyQueues {
 
   /** The first key that other calls of the function are writing and that the session has not seen yet. */
   #contendedKey(access: Access): Key | undefined {
+    if (this.#queues.size === 0 && this.#attempts.writers.isEmpty) return undefined;
     const { session, node } = access;
     const isRead = access.type === 'cache.get';
     const afterUs = this.#ports.clock.nowUs() - WRITERS_WAIT_MS * 1_000;

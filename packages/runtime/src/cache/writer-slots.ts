@@ -89,6 +89,11 @@ export class WriterSlots {
     this.#lastCounter = incarnation * COUNTS_PER_INCARNATION;
   }
 
+  /** Whether no slot is in use, on any key. */
+  get isEmpty(): boolean {
+    return this.#slots.size === 0;
+  }
+
   /** Counts the uncommitted writes of the key that calls of `node` made after `afterUs`. */
   pendingCount(key: Key, node: NodeId, afterUs: number): number {
     let count = 0;

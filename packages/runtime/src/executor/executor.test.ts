@@ -410,3 +410,28 @@ test('the event of an access has its line of source code', () => {
   const accesses = [...stage.take('cache.get'), ...stage.take('cache.write')];
   expect(accesses.map((access) => access.line)).toEqual([7, 7]);
 });
+
+/** Runs a function on its own, which reads `k` and returns. */
+function readAlone(level: ConsistencyLevel, { isAwaited = true, node = {} } = {}) {
+  const stage = new ExecutorStage('w1', level);
+  stage.start({ nodes: [{ id: 'f', function: 'f', ...node }], edges: [], clusterStart: 1 });
+  stage.calls[0]!.request({ type: 'get', keys: ['k'] }, () => undefined);
+  stage.answer(stage.take('cache.get')[0]!, version('v'));
+  if (!isAwaited) stage.calls[0]!.request({ type: 'get', keys: ['cold'] }, () => undefined);
+  stage.calls[0]!.finished({ status: 'returned', value: '1' });
+  const [sink] = stage.take('scheduler.sink');
+  return { toNotify: sink!.session.participants, released: stage.take('cache.finish').length };
+}
+
+test('[EXEC15] a serializable call that has only read releases its pins itself', () => {
+  expect(readAlone('serializable')).toEqual({ toNotify: [], released: 1 });
+});
+
+test('[EXEC15] the scheduler ends the attempt at a weaker level, with retries, or with a read in flight', () => {
+  for (const outcome of [
+    readAlone('causal-cut'),
+    readAlone('serializable', { node: { retry: { attempts: 2 } } }),
+    readAlone('serializable', { isAwaited: false }),
+  ])
+    expect(outcome).toEqual({ toNotify: ['w1'], released: 0 });
+});

@@ -13,6 +13,7 @@ import {
   isCausal,
   isEmptySession,
   isValidating,
+  levelTraits,
   must,
   type NodeId,
   type NodeOutcome,
@@ -319,10 +320,12 @@ export class NodeRunner {
     whole: Session,
     outcomes: GivenOutcomes | undefined,
   ): void {
-    const { ports, cloud } = this.#options;
+    const { ports, cloud, worker } = this.#options;
     const { invocation, attempt } = local;
     const isAlone = local.hasOneSink && whole.reportedBy === undefined;
-    const end = (session: Session): void =>
+    const end = (session: Session): void => {
+      const releases = isAlone && mayReleaseEarly(local, session, worker);
+      const reported = releases ? { ...session, participants: [] } : session;
       ports.transport.send(SCHEDULER, {
         type: 'scheduler.sink',
         invocation,
@@ -331,11 +334,13 @@ export class NodeRunner {
         value: outcome.status === 'returned' ? outcome.value : undefined,
         time,
         nodeTimes,
-        ...(isAlone ? summaryOf(session, local) : { session }),
+        ...(isAlone ? summaryOf(reported, local) : { session }),
         ...(outcome.status !== 'returned' && { hasNoResult: true }),
         ...(caught && { caught }),
         ...(outcomes && { outcomes }),
       });
+      if (releases) cloud.releaseAttempt(local);
+    };
     if (isAlone && reportsAllReads(whole)) cloud.compactSession(whole, end);
     else end(isAlone ? sessionAtEnd(whole) : whole);
   }
@@ -479,6 +484,23 @@ function caughtBy(triggers: Triggers, runs: boolean): CaughtFailures | undefined
   }
   return all;
 }
+
+/**
+ * Whether the executor can end the attempt at its cache, so that the scheduler has no cache to notify. That
+ * holds for a serializable run of one call that has only read: nothing else would use its pins.
+ */
+const mayReleaseEarly = (
+  local: LocalAttempt,
+  { level, writes, participants }: Session,
+  worker: WorkerId,
+): boolean =>
+  levelTraits[level].validatesAll &&
+  writes.size === 0 &&
+  participants.length === 1 &&
+  participants[0] === worker &&
+  local.isOneCall &&
+  !local.isFinal &&
+  !local.hasOpenAccesses;
 
 /** For a read-only session the scheduler needs only the token and the versions to validate. */
 function summaryOf(

@@ -333,6 +333,8 @@ export class LocalAttempt {
    * Part of the response may have been sent, or `cloud.commit()` has been called, so no call may be repeated.
    */
   isFinal = false;
+  /** A call has ended before the cache answered all its requests. */
+  hasOpenAccesses = false;
   /** The keys that calls have read with `{ shared: true }`, and that no call may write. */
   sharedKeys: Set<Key> | undefined;
   /**

@@ -364,6 +364,19 @@ export class CloudApi {
     this.#options.ports.transport.send(this.#cache, { type: 'cache.returned', node, session });
   }
 
+  /** Ends an attempt that has written nothing at the worker's cache, which releases its pins. */
+  releaseAttempt({ invocation, attempt, trace }: LocalAttempt): void {
+    this.#options.ports.transport.send(this.#cache, {
+      type: 'cache.finish',
+      invocation,
+      attempt,
+      final: true,
+      isUncertain: false,
+      committed: [],
+      trace,
+    });
+  }
+
   /**
    * Stops further accesses by a call whose function has ended. Calls `then` once the replies to the accesses
    * in flight are in its session.
@@ -425,6 +438,7 @@ export class CloudApi {
 
   /** Drops the queued accesses, sleeps and flushes of a call that has ended. */
   forget(call: Call): void {
+    if (call.unanswered > 0) call.local.hasOpenAccesses = true;
     call.pipeline?.clear();
     call.keyOrder?.close();
     call.inTurn?.clear();
