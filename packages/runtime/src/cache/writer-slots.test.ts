@@ -311,6 +311,54 @@ test('[CACHE36] a merge does not inherit what its writer depended on long ago', 
   expect(Math.max(...sizes)).toBe(2);
 });
 
+/** Reads the keys in one step, as an attempt does after a conflict, and returns the session. */
+function readTogether(cache: Writers, session: Session, keys: Key[]): Session {
+  cache.get(session, ...keys);
+  const [{ session: after, restart } = { session }] = cache.take('cache.get-result');
+  if (restart !== undefined) throw new Error(restart.cause);
+  return after;
+}
+
+/** Commits a run that adds 1 to `a` and to `b`, so that each depends on the other. */
+function addToBoth(cache: Writers, invocation: string): void {
+  const session = cache.write(cache.write(cache.session('causal', invocation), 'a', ADD), 'b', ADD);
+  cache.commit({ ...session, writes: new Map(writesToCommit(session)) });
+}
+
+test.each(['causal-cut', 'serializable'] as const)(
+  '[CACHE4] at %s a merge depends on nothing that was committed after its run read the key',
+  (level) => {
+    const cache = new Writers();
+    addToBoth(cache, 'before');
+    const read = readTogether(cache, cache.session(level, 'run'), ['a', 'b']);
+    addToBoth(cache, 'meanwhile');
+    const merged = readTogether(cache, cache.write(read, 'a', ADD), ['a']);
+    cache.get(merged, 'a', 'b');
+    expect(cache.values()).toEqual(['2', '1']);
+    cache.commit(merged);
+    expect(cache.totalOf('a')).toBe('3');
+  },
+);
+
+test('[CACHE4] a run that flushes its merges into a key that it has read keeps its writer id', () => {
+  const cache = new Writers();
+  addToBoth(cache, 'before');
+  const read = readTogether(cache, cache.session('causal-cut', 'run'), ['a']);
+  for (let flushes = 0; flushes < 5; flushes += 1) {
+    const session = cache.write(read, 'a', ADD);
+    expect(dotsOf(session, 'a')).toEqual(['w1.1']);
+    cache.cache.receive({
+      type: 'cache.finish',
+      invocation: 'run',
+      attempt: 1,
+      committed: [...session.writes],
+      final: false,
+      isUncertain: false,
+      trace: false,
+    });
+  }
+});
+
 test('[CACHE4] a merge that is refused for its kind occupies no writer id', () => {
   const cache = new Writers();
   cache.commit(cache.invoke('k', ADD));

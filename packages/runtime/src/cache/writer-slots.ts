@@ -124,8 +124,12 @@ export class WriterSlots {
     });
   }
 
-  /** Takes a slot for a merge. The merge builds on the slot's earlier merges, so they must all be cached. */
-  forMerge(key: Key, owner: WriteOwner, view: KeyView): WriterSlot {
+  /**
+   * Takes a slot for a merge. The merge builds on the slot's earlier merges, so they must all be cached.
+   * @param read the version that the attempt must keep reading. Other attempts' merges in the slot must be
+   * part of it.
+   */
+  forMerge(key: Key, owner: WriteOwner, view: KeyView, read = view.cached): WriterSlot {
     const { known, cached } = view;
     return this.#take(
       key,
@@ -133,6 +137,7 @@ export class WriterSlots {
       view,
       (id, slot) =>
         lastOf(id, slot, cached) <= (cached.get(id) ?? 0) &&
+        ((cached.get(id) ?? 0) <= (read.get(id) ?? 0) || slot?.owner.attempt === owner.attempt) &&
         isFree(slot, owner, known.get(id) ?? 0),
     );
   }
