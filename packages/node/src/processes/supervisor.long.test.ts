@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { RuntimeEvent } from '@stormglass/contract';
-import { callAddress } from '@stormglass/core';
+import { callAddress, MAIN_SPACE } from '@stormglass/core';
 import { cacheAddress, type MessageOf, SCHEDULER } from '@stormglass/runtime';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ServerHub } from '../links/server-hub.ts';
@@ -280,6 +280,14 @@ test('a drained worker continues until it is stopped, and is not replaced', asyn
   expect(reports.at(-1)).toMatchObject({ worker: 'w1', status: 'lost' });
   expect(events.slice(2)).toEqual(['worker-draining w1', 'still here', 'worker-left w1']);
   expect(await supervisor.addWorker()).toBe('w3');
+});
+
+test('a worker that is stopped reports what it has used since the last heartbeat', async () => {
+  const { supervisor, sendCommand } = await startCluster(1);
+  sendCommand('w1', 'use:vote');
+  supervisor.stopWorker('w1');
+  await vi.waitFor(() => expect(supervisor.workers()).toEqual([]));
+  expect(supervisor.use.functionsOf(MAIN_SPACE)).toMatchObject([{ name: 'vote', calls: 1 }]);
 });
 
 test('a worker is notified of an upgrade, and of its end', async () => {

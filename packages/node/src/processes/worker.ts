@@ -28,6 +28,7 @@ import { type LinkListener, Link } from '../links/link.ts';
 import type { Log } from '../log.ts';
 import { machineMonotonicMs, nodeTimers, systemClock, systemRandom } from '../system-ports.ts';
 import { CallGuard } from './call-guard.ts';
+import { UNAWAITED } from './heartbeat.ts';
 import type { WorkerStart } from './worker-start.ts';
 
 export interface HostedRoles {
@@ -247,8 +248,9 @@ class WelcomedWorker {
     if (failed !== undefined) this.#server.sendMessage(SCHEDULER, failed);
   }
 
-  /** Closes the roles and flushes their last messages and events. */
+  /** Closes the roles and flushes their last statistics, messages and events. */
   close(): void {
+    this.#server.send({ type: 'pong', number: UNAWAITED, stats: this.#stats() });
     for (const role of this.#roles.all) {
       this.#transport.remove(role.address);
       role.close();

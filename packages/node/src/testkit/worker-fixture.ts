@@ -9,6 +9,7 @@ import { startWatchdog } from '@stormglass/functions';
 import {
   cacheAddress,
   type FunctionHost,
+  type FunctionUse,
   type RoleMessage,
   SCHEDULER,
   type WorkerSetup,
@@ -69,6 +70,7 @@ function createRoles(
       removed: [],
     });
   const host = guard(busyHost);
+  const used: FunctionUse[] = [];
   const commands: Readonly<Record<string, (text: string) => void>> = {
     echo: report,
     protocol: () => report(String(ports.clusterProtocol?.())),
@@ -120,6 +122,8 @@ function createRoles(
         session,
       });
     },
+    use: (name) =>
+      used.push({ name, calls: 1, attempts: 1, computingUs: 0, storageUs: 0, outsideUs: 0 }),
     exit: (code) => process.exit(Number(code)),
     exitReport: (line) => {
       writeSync(WATCHDOG_FD, `${line}\n`);
@@ -144,6 +148,7 @@ function createRoles(
         pinnedFunctions: [...storages],
       })),
       cache: { keys: 1, bytes: 2, pinned: 0, hits: 3, misses: 4, upstream: 5 },
+      used: used.splice(0),
     }),
   };
 }
