@@ -31,7 +31,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     file: 'e2e/contract/manual.spec.ts',
     was: "heading.includes('siblings') ? afterBoth : {};",
     now: "heading.includes('siblings') ? afterBoth : /cloud\\.flush|doubler/.test(code) ? { consistency: 'lww' } : {};",
-    documented: 'A function that calls `cloud.flush()` and states no level.',
+    documented: 'State a weaker level on the function',
   },
   {
     file: PLATFORMS,
