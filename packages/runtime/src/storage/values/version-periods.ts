@@ -25,6 +25,8 @@ export interface Change {
 
 /** The number of changes in one generation. Two generations are kept. */
 const CHANGES_MAX = 10_000;
+/** A change whose clock has more entries counts as several, which bounds the memory of a generation. */
+const ENTRIES_PER_CHANGE = 10;
 const NO_CHANGES: readonly Change[] = [];
 
 export class VersionPeriods {
@@ -44,7 +46,7 @@ export class VersionPeriods {
     const changes = this.#newer.get(key);
     if (changes === undefined) this.#newer.set(key, [change]);
     else changes.push(change);
-    this.#count += 1;
+    this.#count += Math.max(1, change.before.size / ENTRIES_PER_CHANGE);
     if (this.#count < CHANGES_MAX) return;
     [this.#older, this.#newer, this.#count] = [this.#newer, new Map(), 0];
     [this.#knownSinceUs, this.#newerSinceUs] = [this.#newerSinceUs, change.joinedUs];
