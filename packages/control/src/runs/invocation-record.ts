@@ -249,8 +249,8 @@ function timesOf(
 }
 
 /**
- * Only a retry that may compete with a redelivery needs the delivery key. Other runs drop it, which saves space
- * in the history.
+ * Only a retry that may compete with a redelivery needs the delivery key. Other runs drop it, which saves
+ * space in the history.
  */
 function relatedToKeep({ related, answer }: InvocationRecord): RunRecord['related'] {
   if (related?.deliveryKey === undefined || answer === undefined) return related;

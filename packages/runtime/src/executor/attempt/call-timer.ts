@@ -186,7 +186,7 @@ export class CallTimer {
     return this.#ownStallsUs + this.#stallUntil(this.#clock.nowUs());
   }
 
-  /** {@link stallsUs} without the time that the function has computed, which it may do while its requests wait. */
+  /** {@link stallsUs} without the function's computing time, which may overlap its waits. */
   totalStalledUs(): number {
     return Math.max(0, this.stallsUs() - this.computedMs * 1_000);
   }

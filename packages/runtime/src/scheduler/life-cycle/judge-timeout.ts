@@ -95,8 +95,8 @@ export function judgeTimeout(time: RunTime, facts: TimeFacts): Judgement {
 
 /**
  * The failure of a synchronous run whose time went mostly into several long waits, so that its caller may
- * repeat it. An accepted run is only excused for such waits, a limited number of times. A platform fault would
- * queue it again, and an endless loop of slow flushes would then run for days.
+ * repeat it. An accepted run is only excused for such waits, a limited number of times. A platform fault
+ * would queue it again, and an endless loop of slow flushes would then run for days.
  */
 function stalledFailureOf(facts: TimeFacts): Failure | undefined {
   const { occasion } = facts;
