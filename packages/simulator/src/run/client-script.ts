@@ -291,6 +291,7 @@ export class ClientScripts {
         // The outcome stays as open as the earlier try has left it.
         if (isFact(answer)) return undefined;
         if (answer.invocation !== invocation) this.#recordReplayedAnswer(answer);
+        else if (answer.openMarks !== undefined) this.#recordMark(invocation);
         if (answer.failure === undefined && step.idempotencyKey !== undefined)
           this.#succeeded.push({ client, step, first: answer.invocation });
         return answer.failure === undefined ? answer.sessionToken : undefined;
@@ -298,6 +299,12 @@ export class ClientScripts {
       if (step.idempotencyKey === undefined) return undefined;
     }
     return undefined;
+  }
+
+  /** A server marks a call that fails with open requests. These clients reach the gateway without one. */
+  #recordMark(run: InvocationId): void {
+    const { queue, record } = this.#options;
+    record({ kind: 'marked', atUs: queue.nowUs, run });
   }
 
   /**

@@ -155,6 +155,18 @@ describe('[VAL12] a compaction begins while a run that has paid holds its lock',
   });
 });
 
+test('[PAY1] a run that fails after it has paid is marked, as it is by a server', async () => {
+  const scripts: Play['scripts'] = {
+    *order(pays) {
+      if (pays === true) yield* pay(yield* draw('tickets'));
+      throw new Error('Planned.');
+    },
+  };
+  const clients = [true, false].map((pays) => [calling('order', `pays-${pays}`, SERIAL, [pays])]);
+  const { history } = await playTransactions({ scripts, clients });
+  expect(history.filter(({ kind }) => kind === 'marked')).toMatchObject([{ run: 'pays-true' }]);
+});
+
 test('[FETCH6] runs that lock two keys in opposite orders all end', async () => {
   const scripts: Play['scripts'] = {
     *move(from, to) {
