@@ -9,7 +9,7 @@ import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.t
 import { exitNameOf } from '../schedule/exit-step.ts';
 import { turnNameOf } from '../schedule/limited-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
-import { isFlowRun, isSpaceRun, isTransaction } from '../schedule/tries.ts';
+import { isFlowRun, isSpaceRun, isTransaction, stepOfTry } from '../schedule/tries.ts';
 import { isAppending } from '../workload/appending-functions.ts';
 import { OF_CALLS } from './check-flows.ts';
 import { mayHaveLostLocks } from './lost-locks.ts';
@@ -108,7 +108,7 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
           return hang(entry, faults);
         if (wasBehindBacklog(entry, history)) return hang(entry, faults);
         return [
-          ...hang(withoutTimeInQueue(entry, history, scenario), faults),
+          ...hangBetweenTurns(withoutTimeInQueue(entry, history, scenario), history, faults),
           ...unexcusedFailure(entry, faults),
         ];
       case 'machine-end': {
@@ -185,6 +185,35 @@ function hang(request: WaitedEntry, { spans, recoveryUs }: Faults): readonly Vio
       sentence: `${nameOf(request)} waited for ${seconds(longestUs)} without any fault`,
     },
   ];
+}
+
+/**
+ * Like {@link hang}, but the time begins anew whenever the run has got its turn in a lock's queue (SIM44). A
+ * run that never gets its turn still hangs.
+ */
+function hangBetweenTurns(
+  request: WaitedEntry,
+  history: SimHistory,
+  faults: Faults,
+): readonly Violation[] {
+  const { invocation } = request;
+  const found = hang(request, faults);
+  if (found.length === 0 || invocation === undefined) return found;
+  const turns: Span[] = [];
+  // A renewal repeats the number of its request, and is no new place in a queue.
+  const numbers = new Set<number>();
+  let isQueued = false;
+  for (const entry of history) {
+    if (entry.kind === 'queued-for-locks' && entry.holder === stepOfTry(invocation)) {
+      isQueued ||= !numbers.has(entry.request);
+      numbers.add(entry.request);
+    }
+    if (entry.kind !== 'attempt' || entry.invocation !== invocation) continue;
+    if (isQueued) turns.push({ atUs: entry.atUs, untilUs: entry.atUs });
+    isQueued = false;
+  }
+  const spans = [...faults.spans, ...turns].toSorted((a, b) => a.atUs - b.atUs);
+  return hang(request, { ...faults, spans });
 }
 
 function unexcusedFailure(request: WaitedEntry, faults: Faults): readonly Violation[] {

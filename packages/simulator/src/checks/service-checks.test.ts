@@ -108,6 +108,17 @@ test.each([
   expect(kindsOf(checkLiveness(history, scenario))).toEqual(expected);
 });
 
+test("[SIM44] each wait in a lock's queue has a time limit of its own", () => {
+  const queued = (request, holder = 'i') => ({ kind: 'queued-for-locks', holder, request });
+  const attempt = (atS) => ({ kind: 'attempt', invocation: 'i', atUs: atS * 1e6 });
+  const judged = (...history) =>
+    kindsOf(checkLiveness([attempt(0), ...history, waited(0, 15)], FAULT_FREE_SCENARIO));
+  expect(judged(queued(1), attempt(5), queued(2), attempt(10))).toEqual([]);
+  expect(judged(queued(1), attempt(5), queued(1), attempt(10))).toEqual(['hang']);
+  expect(judged(queued(1, 'other'), attempt(7.5))).toEqual(['hang']);
+  expect(judged(queued(1), attempt(9))).toEqual(['hang']);
+});
+
 describe('lists', () => {
   const call = 'w1/e1#lister.1.n1';
   const called = { kind: 'called', call };
