@@ -17,7 +17,7 @@ interface KnownVersion {
   version: VectorClock;
 }
 
-/** The last version that was sent of each key. Both ends change it by the same rule, so their tables agree. */
+/** The last version that was sent of each key. Both ends change it by one rule, so their tables agree. */
 class KnownVersions {
   readonly byKey = new Map<Key, KnownVersion>();
   readonly byNumber: KnownVersion[] = [];

@@ -149,7 +149,7 @@ const wireMessage = linkMessage.extend({
   /** Sent back to that worker: the numbers of such values. The values themselves are sent empty. */
   valueNumbers: z.map(z.number(), z.number()).optional(),
   numbersInUse,
-  /** The numbers of a result's validated versions (link/version-interning.ts). Known versions are left out. */
+  /** The numbers of a result's validated versions (link/version-interning.ts). Known ones are left out. */
   versionNumbers: z.array(z.number()).optional(),
 });
 export type WireMessage = z.infer<typeof wireMessage>;
