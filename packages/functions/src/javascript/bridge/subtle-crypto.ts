@@ -1,9 +1,10 @@
 /**
  * `SubtleCrypto` and `CryptoKey`. The host computes synchronously, so a module can import keys as it loads.
  */
+import { trimmed } from './trimmed.ts';
 import { DOMException } from './web-exception.ts';
 import { askHost, CLONE } from './web-support.ts';
-import { bytesOf, trimmed } from './web-text.ts';
+import { bytesOf } from './web-text.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 

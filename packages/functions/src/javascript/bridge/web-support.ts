@@ -8,8 +8,9 @@ import { toBase64 } from './base64.ts';
 /** The services that answer with an {@link Answer}. */
 export type ComputingService = 'crypto' | 'zlib';
 
-/** A value, or the error that Node threw. */
+/** A value, or the error that Node threw. Bytes need no wrapper, and cross faster without one. */
 export type Answer =
+  | Uint8Array
   | { readonly value: unknown }
   | { readonly name: string; readonly message: string; readonly code: string | undefined };
 
@@ -18,7 +19,6 @@ export type WebServiceName =
   | 'parseUrl'
   | 'changeUrl'
   | 'parseQuery'
-  | 'formatQuery'
   | 'encodeText'
   | 'decodeText'
   | 'findEncoding'
@@ -42,11 +42,19 @@ export function connectWeb(call: CallWebService): void {
   Object.defineProperty(globalThis, Symbol.for('stormglass.buffer'), {
     value: (...values: readonly unknown[]) => callService('buffer', ...values),
   });
+  Object.defineProperty(globalThis, Symbol.for('stormglass.hash'), {
+    value: (step: string, ...values: readonly unknown[]) =>
+      askHost('crypto', `hash.${step}`, ...values),
+  });
 }
 
-const PLACEHOLDER_START = 'secret-';
-/** The same in base64 with the standard alphabet. */
-const DECODED_START = 'secret+';
+/**
+ * `secret-` in base64, at each of the three offsets that it can have, and the same word where it is itself
+ * base64, in the standard alphabet.
+ */
+const PLACEHOLDER_STARTS = /c2VjcmV0L|NlY3JldC|zZWNyZXQt|secret\+/u;
+/** The shortest placeholder, decoded as base64. */
+const PLACEHOLDER_BYTES_MIN = 30;
 const CHECKED_HERE_BYTES_MAX = 8_192;
 
 /**
@@ -55,8 +63,7 @@ const CHECKED_HERE_BYTES_MAX = 8_192;
  */
 function lacksPlaceholder(bytes: unknown): boolean {
   if (!(bytes instanceof Uint8Array) || bytes.length > CHECKED_HERE_BYTES_MAX) return false;
-  const text: string = Reflect.apply(String.fromCharCode, undefined, bytes);
-  return !text.includes(PLACEHOLDER_START) && !toBase64(bytes).includes(DECODED_START);
+  return bytes.length < PLACEHOLDER_BYTES_MIN || !PLACEHOLDER_STARTS.test(toBase64(bytes));
 }
 
 /** Throws what Node has thrown. An error with the name of a `DOMException` is a plain one here. */
@@ -64,6 +71,7 @@ export function askHost(service: ComputingService, ...values: readonly unknown[]
   if (values[0] === 'node.check' && lacksPlaceholder(values[1])) return undefined;
   const answer = callService(service, ...values) as Answer | undefined;
   if (answer === undefined) throw new RangeError('Maximum call stack size exceeded');
+  if (answer instanceof Uint8Array) return answer;
   if ('value' in answer) return answer.value;
   const { name, message, code } = answer;
   const kind = [TypeError, RangeError].find((one) => one.name === name);

@@ -1,26 +1,11 @@
 /**
  * `TextEncoder`, `TextDecoder`, `atob` and `btoa`.
  */
+import { fromBase64, toBase64 } from './base64.ts';
+import { bytesOfLatin1, decodeShort, encodeShort } from './short-texts.ts';
+import { trimmed } from './trimmed.ts';
 import { DOMException } from './web-exception.ts';
 import { callService, label, provide } from './web-support.ts';
-
-/** Up to this length, a loop in the isolate is quicker than the way to the host. */
-const SHORT_LENGTH_MAX = 1_024;
-
-/** `undefined` unless the text is short and ASCII. */
-function bytesOfAscii(text: string): Uint8Array | undefined {
-  if (text.length > SHORT_LENGTH_MAX || /[^\0-\x7F]/u.test(text)) return undefined;
-  const bytes = new Uint8Array(text.length);
-  for (let at = 0; at < text.length; at += 1) bytes[at] = text.charCodeAt(at);
-  return bytes;
-}
-
-/** `undefined` unless the bytes are few and ASCII. */
-function textOfAscii(bytes: Uint8Array): string | undefined {
-  if (bytes.length > SHORT_LENGTH_MAX) return undefined;
-  const text = Reflect.apply(String.fromCharCode, undefined, bytes) as string;
-  return /[^\0-\x7F]/u.test(text) ? undefined : text;
-}
 
 class TextEncoder {
   get encoding(): string {
@@ -29,20 +14,21 @@ class TextEncoder {
 
   encode(input: unknown = ''): Uint8Array {
     const text = String(input);
-    return bytesOfAscii(text) ?? (callService('encodeText', text) as Uint8Array);
+    return encodeShort(text) ?? (callService('encodeText', text) as Uint8Array);
   }
 
   encodeInto(input: unknown, into: Uint8Array): { read: number; written: number } {
     const text = String(input);
-    const ascii = bytesOfAscii(text)?.subarray(0, into.length);
-    const bytes =
-      ascii ?? (callService('buffer', 'toBytes', text, 'utf8', into.length) as Uint8Array);
+    const short = encodeShort(text);
+    if (short !== undefined && short.length <= into.length) {
+      into.set(short);
+      return { read: text.length, written: short.length };
+    }
+    const bytes = callService('buffer', 'toBytes', text, 'utf8', into.length) as Uint8Array;
     into.set(bytes);
     // Only a full target can have left a character out, and a character has at most four bytes.
-    const mayBeCut = ascii === undefined && bytes.length > into.length - 4;
-    const read = mayBeCut
-      ? (callService('buffer', 'toText', bytes, 'utf8') as string)
-      : (ascii ?? text);
+    const mayBeCut = bytes.length > into.length - 4;
+    const read = mayBeCut ? (callService('buffer', 'toText', bytes, 'utf8') as string) : text;
     return { read: read.length, written: bytes.length };
   }
 }
@@ -51,16 +37,14 @@ const NO_BYTES = new Uint8Array();
 
 /** The bytes behind any view or buffer, without a copy. */
 export function bytesOf(data: unknown): Uint8Array {
+  // Asking short bytes for their buffer moves them out of the heap, which costs more than using them.
+  if (ArrayBuffer.isView(data) && Object.getPrototypeOf(data) === Uint8Array.prototype)
+    return data as Uint8Array;
   if (ArrayBuffer.isView(data)) {
     return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   }
   if (data instanceof ArrayBuffer) return new Uint8Array(data);
   throw new TypeError('Bytes must be an ArrayBuffer, a typed array or a DataView.');
-}
-
-/** The bytes in a buffer that holds nothing else. A view crosses to the host with its whole buffer. */
-export function trimmed(bytes: Uint8Array): Uint8Array {
-  return bytes.length === bytes.buffer.byteLength ? bytes : bytes.slice();
 }
 
 function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
@@ -136,12 +120,13 @@ class TextDecoder {
   decode(data?: unknown, options?: { stream?: unknown }): string {
     const isStream = Boolean(options?.stream);
     const bytes = joined(this.#pending, data === undefined ? NO_BYTES : bytesOf(data));
-    const ascii = this.#encoding === 'utf-8' ? textOfAscii(bytes) : undefined;
-    if (ascii !== undefined) {
-      this.#isBegun = isStream && (this.#isBegun || ascii !== '');
-      return ascii;
-    }
     const ignoreBOM = this.#ignoreBOM || this.#isBegun;
+    const short = this.#encoding === 'utf-8' ? decodeShort(bytes) : undefined;
+    if (short !== undefined) {
+      this.#pending = NO_BYTES;
+      this.#isBegun = isStream && (this.#isBegun || short !== '');
+      return !ignoreBOM && short.startsWith('\uFEFF') ? short.slice(1) : short;
+    }
     const text =
       bytes.length === 0
         ? ''
@@ -181,6 +166,21 @@ class TextDecoder {
   }
 }
 
+/** Up to this length, base64 is converted sooner here than in the host. */
+const SHORT_LENGTH_MAX = 256;
+
+function decodeBase64(text: string): unknown {
+  const bytes = text.length <= SHORT_LENGTH_MAX ? fromBase64(text) : undefined;
+  return bytes === undefined
+    ? callService('decodeBase64', text)
+    : Reflect.apply(String.fromCharCode, undefined, bytes);
+}
+
+const encodeBase64 = (text: string): unknown =>
+  text.length <= SHORT_LENGTH_MAX && !/[^\0-\xFF]/u.test(text)
+    ? toBase64(bytesOfLatin1(text))
+    : callService('encodeBase64', text);
+
 function asText(result: unknown, problem: string): string {
   if (typeof result === 'string') return result;
   throw new DOMException(problem, 'InvalidCharacterError');
@@ -192,13 +192,10 @@ provide({
   TextEncoder,
   TextDecoder,
   atob: (text: unknown) =>
-    asText(
-      callService('decodeBase64', String(text)),
-      'The string to be decoded is not correctly encoded.',
-    ),
+    asText(decodeBase64(String(text)), 'The string to be decoded is not correctly encoded.'),
   btoa: (text: unknown) =>
     asText(
-      callService('encodeBase64', String(text)),
+      encodeBase64(String(text)),
       'Invalid character: btoa takes characters up to U+00FF. Encode others with TextEncoder first.',
     ),
 });

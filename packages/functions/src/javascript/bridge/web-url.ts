@@ -1,5 +1,5 @@
 /**
- * `URL` and `URLSearchParams`. The host does the parsing, so the rules are those of the standard.
+ * `URL` and `URLSearchParams`. The host parses all but short and well-formed queries, so the rules are those of the standard.
  */
 import { callService, label, provide } from './web-support.ts';
 
@@ -27,10 +27,35 @@ const toPair = (input: unknown): Pair => {
 
 const wellFormed = (value: unknown): string => String(value).toWellFormed();
 
-function parseQuery(text: string): Pair[] {
-  const query = text.startsWith('?') ? text.slice(1) : text;
-  return query === '' ? [] : (JSON.parse(callService('parseQuery', query) as string) as Pair[]);
+/** Up to this length, a query is converted sooner here than in the host. */
+const SHORT_LENGTH_MAX = 512;
+
+const decodePart = (part: string): string =>
+  /[%+]/u.test(part) ? decodeURIComponent(part.replaceAll('+', ' ')) : part;
+
+/** Throws for a malformed escape. */
+function parsePair(pair: string): Pair {
+  const end = pair.includes('=') ? pair.indexOf('=') : pair.length;
+  return [decodePart(pair.slice(0, end)), decodePart(pair.slice(end + 1))];
 }
+
+function parseQuery(text: string): Pair[] {
+  try {
+    const query = text.startsWith('?') ? text.slice(1) : text;
+    if (query.length <= SHORT_LENGTH_MAX) return query.split('&').filter(Boolean).map(parsePair);
+  } catch {
+    // The host has the rules for malformed escapes.
+  }
+  return JSON.parse(callService('parseQuery', text) as string) as Pair[];
+}
+
+/** A form escapes five more characters than `encodeURIComponent`, and has `+` for a space. */
+const encodePart = (part: string): string =>
+  /^[\w*.-]*$/u.test(part)
+    ? part
+    : encodeURIComponent(part).replaceAll(/%20|[!'()~]/gu, (found) =>
+        found === '%20' ? '+' : escape(found),
+      );
 
 function readInit(init: unknown): Pair[] {
   if ((typeof init !== 'object' && typeof init !== 'function') || init === null) {
@@ -146,9 +171,7 @@ class URLSearchParams {
   }
 
   #text(): string {
-    return this.#pairs.length === 0
-      ? ''
-      : (callService('formatQuery', this.#pairs.flat()) as string);
+    return this.#pairs.map(([name, value]) => `${encodePart(name)}=${encodePart(value)}`).join('&');
   }
 
   #differsFrom(name: unknown, value: unknown): (pair: Pair) => boolean {

@@ -158,18 +158,27 @@ test('a cipher in many parts begins again only when the host has forgotten it', 
   expect(created).toHaveBeenCalledTimes(1 + 64 + 1);
 });
 
-test('Buffer searches and compares long bytes as Node does', async () => {
+test('Buffer searches, compares and fills bytes as Node does', async () => {
   const body = `const { Buffer } = require('buffer'), all = [];
     const bytes = Buffer.from('x' + 'aab grüße '.repeat(40) + 'aaab€').subarray(1);
     for (const wanted of ['a', 'aaab', 'b€', '€x', 'xa', 'üß', '', 'no', 98, Uint8Array.of(97, 98), bytes])
       for (const from of [undefined, 0, 1, 7, 480, 486, 487, 9999, -3, 2.5, null, 'latin1'])
-        all.push([String(wanted), from, bytes.indexOf(wanted, from), bytes.includes(wanted, from)]);
+        all.push([String(wanted), from, bytes.indexOf(wanted, from), bytes.includes(wanted, from),
+          bytes.lastIndexOf(wanted, from)]);
     for (const length of [0, 3, 256, 257, 258, 259])
     for (const at of [0, 131, length - 5, length - 1, length]) {
       const other = Uint8Array.from(bytes.subarray(0, length));
       other[at] += 1;
-      all.push(bytes.subarray(0, length).equals(other), bytes.equals(other));
+      all.push(bytes.subarray(0, length).equals(other), bytes.equals(other), bytes.compare(other),
+        Buffer.compare(other, bytes.subarray(0, length)));
     }
+    for (const value of [0, 258, -1, 'a', 'üb', '6162', 'a long pattern of text', Uint8Array.of(1, 2, 3)])
+      for (const range of [[], [2], [2, 9], [9, 2], [undefined, 3], [11], [-1], [0, 12]])
+        for (const encoding of typeof value === 'string' ? [[], ['latin1'], ['base64url']] : [[]])
+          if (value !== 'a' || encoding[0] !== 'base64url')
+            try { all.push([value, range, encoding, [...Buffer.alloc(13, 7).subarray(1, 12).fill(value, ...range, ...encoding)]].join()) }
+            catch (error) { all.push(error.name) }
+    all.push([bytes.subarray(1), bytes.map((byte) => byte), bytes.filter(Boolean)].map(Buffer.isBuffer));
     return all`;
   expect(await inArtifact(body)).toEqual(await inNode(body));
 });
@@ -204,4 +213,79 @@ test('short hashes stay in the isolate, unless their data may have a placeholder
     expect(JSON.stringify(await inArtifact(`return ${hashOf(data)}`))).toContain(
       'only the placeholder',
     );
+});
+
+const DIGESTS = `const { createHash, createHmac, getHashes } = require('crypto'), all = [];
+  const bytes = Buffer.from('grüße aus Köln '.repeat(6_000));
+  const feed = (hash, size, count) => {
+    for (let at = 0; at < count; at += 1) hash.update(bytes.subarray(at, at + size));
+    return hash;
+  };`;
+
+test('hashes and HMACs in parts of any size give what Node gives', async () => {
+  const body = `${DIGESTS}
+    for (const name of ['md5', 'ripemd160', 'SHA-1', 'sha256', 'sha512-256', 'sha3-384'])
+      for (const [size, count] of [[0, 2], [7, 3], [7, 400], [1_000, 70], [8_192, 4], [8_193, 2], [70_000, 1]]) {
+        const hash = feed(createHash(name).update('ü'), size, count), copy = hash.copy().update('a');
+        const hmac = feed(createHmac(name, 'key'), size, count);
+        all.push(feed(hash, size, count).digest('hex'), copy.digest('hex'), hmac.digest('hex'), hmac.digest('hex'));
+        for (const late of [() => hash.digest(), () => hash.update('a'), () => hash.copy(), () => hmac.update('a')])
+          try { late() } catch (error) { all.push(error.code) }
+      }
+    const reused = Buffer.alloc(5), hash = createHash('sha1');
+    for (let at = 0; at < 9; at += 1) hash.update(reused.fill(at));
+    return [all, hash.digest('hex')]`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+});
+
+test('the parts of a long hash cross to the host together', async () => {
+  using updates = vi.spyOn(crypto.Hash.prototype, 'update');
+  await inArtifact(`${DIGESTS} feed(createHash('sha3-256'), 1_024, 320).digest()`);
+  expect(updates.mock.calls.filter(([data]) => data.length === 32_768)).toHaveLength(10);
+});
+
+test('the host keeps few unfinished hashes of an isolate, and all are right', async () => {
+  const body = `${DIGESTS}
+    const open = Array.from({ length: 100 }, (_, at) => feed(createHmac('sha1', 'k' + at), 9_000, 1));
+    return open.map((hmac) => feed(hmac, 9_000, 1).digest('hex'))`;
+  const expected = await inNode(body);
+  using created = vi.spyOn(crypto, 'createHmac');
+  expect(await inArtifact(body)).toEqual(expected);
+  expect(created).toHaveBeenCalledTimes(64);
+});
+
+test('a placeholder is refused at any offset of a short or a long part', async () => {
+  const body = `${DIGESTS} const secret = cloud.secret('PAY');
+    for (const isFull of [false, true]) {
+      for (let at = 0; isFull && at < 64; at += 1) feed(createHash('md5'), 9_000, 1);
+      for (const before of [0, 1, 2, 9_000])
+        try { createHash('md5').update('a'.repeat(before) + secret) } catch (error) { all.push(error.code) }
+    }
+    return all`;
+  expect(await inArtifact(body)).toEqual(Array(8).fill('secret-not-readable'));
+});
+
+test('short texts and queries are converted as Node does', async () => {
+  const body = `const all = [], attempt = (work) => { try { return work() } catch (error) { return error.name } };
+    for (const text of ['', 'a b', "!'()~*-._", 'ü€😀', '\\ud800', '\\ufeffa', '%41', '%', '%zz', '%c3', '%EF%BB%BFa', '??a=1',
+      'a=b=c&&=d&e', 'a+b=%2B%20', 'YQ==', 'YQ', 'YQ=', 'YR==', 'Y Q==', '-_8=', 'ÿ']) {
+      const bytes = new TextEncoder().encode(text);
+      all.push([...bytes], [...new URLSearchParams(text)], String(new URLSearchParams([[text, text]])),
+        attempt(() => atob(text)), attempt(() => btoa(text)), new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes));
+      for (let cut = 0; cut <= bytes.length; cut += 1) {
+        const decoder = new TextDecoder();
+        all.push([decoder.decode(bytes.slice(0, cut), { stream: true }), decoder.decode(bytes.slice(cut)), decoder.decode(bytes)]);
+      }
+    }
+    return Buffer.from(JSON.stringify(all)).toString()`;
+  expect(await inArtifact(body)).toEqual(await inNode(body));
+});
+
+test('setImmediate of timers/promises asks for no delay', async () => {
+  const asked: unknown[] = [];
+  await inArtifact(`await require('timers/promises').setImmediate()`, (request, reply) => {
+    asked.push(request);
+    queueMicrotask(() => reply({ status: 'done' }));
+  });
+  expect(asked).toMatchObject([{ type: 'sleep', delayMs: 0 }]);
 });

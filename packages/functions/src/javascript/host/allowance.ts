@@ -7,6 +7,8 @@
 export interface Allowance {
   readonly leftMs: number;
   readonly memoryBytes: number;
+  /** Stands for the call's isolate. What the host keeps for it is freed with this object. */
+  readonly owner?: object | undefined;
 }
 
 const beyond = (message: string): Error =>

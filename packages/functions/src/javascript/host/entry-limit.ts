@@ -39,6 +39,7 @@ export class EntryLimit {
   readonly allowance = (): Allowance => ({
     leftMs: Math.max(1, this.#endMs - GRACE_MS - performance.now()),
     memoryBytes: (this.#sandbox?.definition.memoryMb ?? 0) * 2 ** 20,
+    owner: this.#sandbox,
   });
 
   leave(): void {

@@ -216,7 +216,6 @@ describe('the web services, called with arbitrary arguments', () => {
     ['parseUrl', { toString: 1 }],
     ['changeUrl', 'a:b', '__proto__', 'x'],
     ['changeUrl', 'a:b', 'searchParams', 'x'],
-    ['formatQuery', 5],
     ['decodeText', 'x', 'utf-8'],
     ['library', 'node:fs'],
     ['randomBytes', 1e9],

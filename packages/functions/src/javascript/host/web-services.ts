@@ -5,6 +5,7 @@
  * throws.
  */
 import { getRandomValues, randomUUID } from 'node:crypto';
+import { trimmed } from '../bridge/trimmed.ts';
 import type { Answer, ComputingService, WebServiceName } from '../bridge/web-support.ts';
 import type { Allowance } from './allowance.ts';
 import { convertWithBuffer } from './buffer-service.ts';
@@ -49,15 +50,6 @@ function changeUrl(href: unknown, part: unknown, value: unknown): string | undef
   return partsOf(url);
 }
 
-function formatQuery(texts: unknown): string | undefined {
-  if (!Array.isArray(texts)) return undefined;
-  const query = new URLSearchParams();
-  for (let index = 0; index < texts.length; index += 2) {
-    query.append(String(texts[index]), String(texts[index + 1]));
-  }
-  return query.toString();
-}
-
 function decodeText(
   bytes: unknown,
   encoding: unknown,
@@ -81,7 +73,6 @@ const services = {
   changeUrl,
   parseQuery: (query) =>
     isText(query) ? JSON.stringify([...new URLSearchParams(query)]) : undefined,
-  formatQuery,
   encodeText: (text) => (isText(text) ? new TextEncoder().encode(text) : undefined),
   decodeText,
   findEncoding: (label) => (isText(label) ? new TextDecoder(label).encoding : undefined),
@@ -109,8 +100,8 @@ const computing: ReadonlyMap<unknown, Compute> = new Map<ComputingService, Compu
 function answerOf(compute: Compute, values: readonly unknown[]): Answer {
   try {
     const value: unknown = Reflect.apply(compute, undefined, values);
-    // A view would cross with its whole buffer, which may be Node's pool and hold the bytes of others.
-    return { value: isBytes(value) ? new Uint8Array(value) : value };
+    // The buffer of a view may be Node's pool, and hold the bytes of others.
+    return isBytes(value) ? trimmed(value) : { value };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const code = 'code' in error && isText(error.code) ? error.code : undefined;

@@ -1,8 +1,10 @@
 /**
  * Lets the host convert between text and bytes for the library's `Buffer`, which does so byte by byte. The
- * library keeps short ASCII, for which it is quicker than the way to the host, and arguments that it refuses.
+ * library keeps arguments that it refuses. Short UTF-8 stays in the isolate too.
  */
 import library from 'buffer/';
+import { decodeShort, encodeShort } from '../bridge/short-texts.ts';
+import { trimmed } from '../bridge/trimmed.ts';
 
 interface Convert {
   (operation: 'toText', bytes: Uint8Array, encoding: string): string | undefined;
@@ -15,24 +17,27 @@ type Method = (this: Uint8Array, ...values: readonly unknown[]) => unknown;
 const { Buffer: Bytes } = library;
 const SHORT_LENGTH_MAX = 128;
 const UTF_8 = /^(?:utf-?8)?$/iu;
-const NOT_ASCII = /[^\0-\x7F]/u;
 
 const encodingOf = (given: unknown): string | undefined => {
   if (given === undefined) return 'utf8';
   return typeof given === 'string' ? given : undefined;
 };
 
-const isShortAscii = (text: string, encoding: string): boolean =>
-  text.length <= SHORT_LENGTH_MAX && UTF_8.test(encoding) && !NOT_ASCII.test(text);
+const isUtf8 = (encoding: string): boolean => encoding === 'utf8' || UTF_8.test(encoding);
 
-const isIndex = (value: unknown, max: number): value is number =>
+const shortBytesOf = (text: string, encoding: string): Uint8Array | undefined =>
+  isUtf8(encoding) ? encodeShort(text) : undefined;
+
+export const isIndex = (value: unknown, max: number): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max;
+
+const clamped = (index: unknown): number => Math.max(0, Math.trunc(Number(index)) || 0);
 
 /** The library's method is called if `quick` returns `undefined`. */
 export function speedUp(owner: object, name: string, quick: Method): void {
   const plain: Method = Reflect.get(owner, name);
   Reflect.set(owner, name, function (this: Uint8Array, ...values: readonly unknown[]) {
-    return quick.apply(this, [...values]) ?? plain.apply(this, [...values]);
+    return Reflect.apply(quick, this, values) ?? Reflect.apply(plain, this, values);
   });
 }
 
@@ -43,8 +48,10 @@ export function convertInHost(): void {
 
   const bytesOf = (text: unknown, given: unknown, room?: number): Uint8Array | undefined => {
     const encoding = encodingOf(given);
-    return typeof text !== 'string' || encoding === undefined || isShortAscii(text, encoding)
-      ? undefined
+    if (typeof text !== 'string' || encoding === undefined) return undefined;
+    const short = shortBytesOf(text, encoding);
+    return short !== undefined && short.length <= (room ?? Infinity)
+      ? short
       : convert('toBytes', text, encoding, room);
   };
 
@@ -56,7 +63,7 @@ export function convertInHost(): void {
   speedUp(Bytes, 'byteLength', (text, given) => {
     const encoding = typeof given === 'string' && Bytes.isEncoding(given) ? given : 'utf8';
     if (typeof text !== 'string') return undefined;
-    return isShortAscii(text, encoding) ? text.length : convert('byteLength', text, encoding);
+    return shortBytesOf(text, encoding)?.length ?? convert('byteLength', text, encoding);
   });
 
   speedUp(Bytes.prototype, 'write', function (text, ...given) {
@@ -71,20 +78,17 @@ export function convertInHost(): void {
     return bytes?.length;
   });
 
-  speedUp(Bytes.prototype, 'toString', function (given, start, end = Infinity) {
+  speedUp(Bytes.prototype, 'toString', function (given, start, end) {
     const encoding = encodingOf(given);
-    const [from, to] = [start, end].map((index) => Math.max(0, Math.trunc(Number(index)) || 0));
-    const part = new Uint8Array(this.buffer, this.byteOffset, this.length).subarray(from, to);
     if (encoding === undefined) return undefined;
+    const isWhole = start === undefined && end === undefined;
+    const part = isWhole
+      ? this
+      : this.subarray(clamped(start), end === undefined ? undefined : clamped(end));
+    const short = isUtf8(encoding) ? decodeShort(part) : undefined;
     // Only for malformed UTF-8 does the library's text differ from Node's.
-    const isSame = (): boolean => !UTF_8.test(encoding) || part.every((byte) => byte < 0x80);
-    if (part.length <= SHORT_LENGTH_MAX && isSame()) return undefined;
-    // A view crosses with its whole buffer.
-    return convert(
-      'toText',
-      part.length === part.buffer.byteLength ? part : part.slice(),
-      encoding,
-    );
+    if (!isUtf8(encoding) && part.length <= SHORT_LENGTH_MAX) return undefined;
+    return short ?? convert('toText', trimmed(part), encoding);
   });
   Reflect.set(Bytes.prototype, 'toLocaleString', Reflect.get(Bytes.prototype, 'toString'));
 }

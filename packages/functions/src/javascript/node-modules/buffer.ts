@@ -3,7 +3,7 @@
  */
 import library from 'buffer/';
 import { convertInHost } from './buffer-conversions.ts';
-import { speedUpSearches } from './buffer-searches.ts';
+import { speedUpLoops } from './buffer-loops.ts';
 
 const { Buffer: Bytes } = library;
 const isUrlSafe = (value: unknown): boolean =>
@@ -27,13 +27,20 @@ acceptUrlSafe(Bytes.prototype, 'write', 1);
 
 const toText: (...values: readonly unknown[]) => string = Reflect.get(Bytes.prototype, 'toString');
 Reflect.set(Bytes.prototype, 'toString', function (this: unknown, ...values: readonly unknown[]) {
-  if (!isUrlSafe(values[0])) return toText.apply(this, [...values]);
+  if (!isUrlSafe(values[0])) return Reflect.apply(toText, this, values);
   const text = toText.call(this, 'base64', ...values.slice(1));
   return text.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 });
 
 convertInHost();
-speedUpSearches();
+speedUpLoops();
+
+// Without this, each view goes through the library's constructor, which tries every kind of argument.
+Object.defineProperty(Bytes, Symbol.species, {
+  value: function (...values: readonly unknown[]): unknown {
+    return Reflect.construct(Uint8Array, values, Bytes);
+  },
+});
 
 const bytesFrom = Bytes.from.bind(Bytes);
 Reflect.set(Bytes, 'from', (...values: readonly unknown[]) => {

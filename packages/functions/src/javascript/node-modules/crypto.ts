@@ -2,7 +2,8 @@
  * `node:crypto` in an artifact. Node's own does the work with keys, on the host.
  */
 import { createCipheriv, createDecipheriv } from './crypto/ciphers.ts';
-import { checked, createHash, createHmac, getHashes, Hash } from './crypto/hashes.ts';
+import { getHashes } from './crypto/hash-states.ts';
+import { checked, createHash, createHmac, Hash } from './crypto/hashes.ts';
 import { diffieHellman, ECDH, rsa, sign, Signing, verify } from './crypto/key-uses.ts';
 import {
   compute,

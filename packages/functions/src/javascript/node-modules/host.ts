@@ -7,7 +7,8 @@ export type Data = string | ArrayBufferView | ArrayBuffer;
 export type Callback<Value> = (error: unknown, value?: Value) => void;
 
 /** The bridge defines it with any web global but `console`, and `node:buffer` names `atob`. */
-const hostOf = (): AskHost | undefined => Reflect.get(globalThis, Symbol.for('stormglass.askHost'));
+const ASK_HOST = Symbol.for('stormglass.askHost');
+const hostOf = (): AskHost | undefined => Reflect.get(globalThis, ASK_HOST);
 
 /** False in the Lab. */
 export const hasHost = (): boolean => hostOf() !== undefined;
@@ -21,6 +22,7 @@ export function ask<Value>(service: 'crypto' | 'zlib', ...values: readonly unkno
 
 export function viewOf(data: Data, encoding?: BufferEncoding): Uint8Array {
   if (typeof data === 'string') return Buffer.from(data, encoding);
+  if (data instanceof Uint8Array) return data;
   if (ArrayBuffer.isView(data))
     return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
   if (data instanceof ArrayBuffer) return new Uint8Array(data);

@@ -4,6 +4,7 @@
 import type { Allowance } from '../allowance.ts';
 import { refusePlaceholders } from '../placeholder-refusal.ts';
 import { nodeOperations } from './node-operations.ts';
+import { hashOperations } from './running-hashes.ts';
 import { subtleOperations } from './subtle-operations.ts';
 
 type Operation = (allowance: Allowance, ...values: never[]) => unknown;
@@ -11,6 +12,7 @@ type Operation = (allowance: Allowance, ...values: never[]) => unknown;
 const operations: ReadonlyMap<unknown, Operation> = new Map<string, Operation>([
   ...Object.entries(subtleOperations).map(([name, one]) => [`subtle.${name}`, one] as const),
   ...Object.entries(nodeOperations).map(([name, one]) => [`node.${name}`, one] as const),
+  ...Object.entries(hashOperations).map(([name, one]) => [`hash.${name}`, one] as const),
 ]);
 
 export function computeWithCrypto(

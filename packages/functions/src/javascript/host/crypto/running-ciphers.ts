@@ -49,12 +49,14 @@ export function cipher(
 export function continueCipher(
   _: Allowance,
   token: string,
-  step: Step,
+  ...step: Step
 ): Uint8Array | false | undefined {
   const running = kept.get(token);
   if (running === undefined) return false;
-  kept.delete(token);
-  const result = runStep(running, step);
-  kept.set(token, running);
-  return result;
+  try {
+    return runStep(running, step);
+  } catch (error) {
+    kept.delete(token);
+    throw error;
+  }
 }

@@ -74,7 +74,7 @@ export class Cipher {
 
   #resultOf(step: Step): Uint8Array | undefined {
     if (this.#token === undefined) return this.#replay([step], false);
-    const result = compute<Uint8Array | false | undefined>('continueCipher', this.#token, step);
+    const result = compute<Uint8Array | false | undefined>('continueCipher', this.#token, ...step);
     if (result !== false) return result;
     this.#token = this.#replay([], true);
     return this.#resultOf(step);
@@ -85,7 +85,7 @@ export class Cipher {
     const last = this.#steps.at(-1);
     if (step[0] === 'update' && last?.[0] === 'update') last.push(step[1]);
     else this.#steps.push(step);
-    return Buffer.from(bytes ?? new Uint8Array());
+    return Object.setPrototypeOf(bytes ?? new Uint8Array(), Buffer.prototype);
   }
 }
 
