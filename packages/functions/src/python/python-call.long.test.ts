@@ -751,9 +751,10 @@ describe.skipIf(isSkipped).each(['def', 'async def'])(
       });
       await f.result({ last: 0 });
       const sent = Object.groupBy(f.requests, (request) => request.chunk?.kind);
-      expect(
-        sent.event.flatMap(({ chunk }) => [chunk.value, ...(chunk.more ?? [])]).map(Number),
-      ).toEqual([...Array(5000).keys(), 1]);
+      expect(sent.event.flatMap(({ chunk }) => chunk.value.split('\n')).map(Number)).toEqual([
+        ...Array(5000).keys(),
+        1,
+      ]);
       expect(sent.drain.length).toBeLessThan(2500);
       expect(sent.event.length).toBeLessThan(2500);
       f.keys.clear();

@@ -239,13 +239,12 @@ export class PythonCall {
     } catch (error) {
       this.#partError = { error };
     }
-    const first = texts.shift();
+    const [first] = texts;
     if (first === undefined) return;
-    const more = texts.length > 0 && { more: texts };
     const chunk: Chunk =
       type === 'yield'
-        ? { kind: 'event', value: first, ...more }
-        : { kind: 'bytes', base64: first, ...more };
+        ? { kind: 'event', value: texts.join('\n') }
+        : { kind: 'bytes', base64: first, ...(texts.length > 1 && { more: texts.slice(1) }) };
     this.#options.listener.request({ type: 'chunk', chunk }, (reply) => {
       if (reply.status === 'refused')
         this.#partError ??= { error: refusal(reply.failure.type, reply.failure.detail) };

@@ -14,6 +14,10 @@ export const EVENT_STREAM_HEADERS = {
 export const eventText = (json: string, name?: string): string =>
   `${name === undefined ? '' : `event: ${name}\n`}data: ${json.replaceAll(/[\r\n]/gu, '')}\n\n`;
 
+/** One event for each line of JSON. */
+export const eventsText = (lines: string): string =>
+  `data: ${lines.replaceAll('\r', '').split('\n').join('\n\ndata: ')}\n\n`;
+
 /** Follows a generator's values once its run has committed. Browsers ignore an event without data. */
 export const END_EVENT = eventText('null', 'end');
 

@@ -10,7 +10,7 @@ import { onCloseOf } from '../../http/on-close.ts';
 import { respondWithResult, setHeaders } from './respond.ts';
 import { responseOfEvents, responseOfResult, type ResultResponse } from './result-response.ts';
 import type { Route } from './route-table.ts';
-import { COMMENT, END_EVENT, eventText } from './server-sent-events.ts';
+import { COMMENT, END_EVENT, eventsText, eventText } from './server-sent-events.ts';
 import { SilenceComments, takesComments } from './silence-comments.ts';
 
 /** The function waits while so much is unsent. */
@@ -30,7 +30,7 @@ function headOf(chunk: Exclude<SentChunk, { kind: 'response' }>): ResultResponse
 
 function bytesOf({ more = [], ...chunk }: Exclude<SentChunk, { kind: 'response' }>): Buffer {
   return chunk.kind === 'event'
-    ? Buffer.from([chunk.value, ...more].map((value) => eventText(value)).join(''))
+    ? Buffer.from(eventsText([chunk.value, ...more].join('\n')))
     : Buffer.concat([chunk.base64, ...more].map((base64) => Buffer.from(base64, 'base64')));
 }
 

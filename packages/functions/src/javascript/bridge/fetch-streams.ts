@@ -24,7 +24,7 @@ import {
 import { sendChunk } from './generators.ts';
 import { cancelAtHangUp, signalOfCall } from './hang-up.ts';
 import { currentSlot, sendRequest, settle, writeLine } from './host.ts';
-import { partSender } from './stream-parts.ts';
+import { type Gatherer, HELD_LENGTH_MAX, partSender } from './stream-parts.ts';
 
 interface OpenFetch {
   readonly slot: number;
@@ -64,6 +64,27 @@ export function streamedBody({ slot, id, signal, giveUp }: OpenFetch): BodyState
   return receivedStream(stream, whole);
 }
 
+/** Copies each part, since the source may then reuse its buffer. */
+function byteGatherer(): Gatherer<Uint8Array> {
+  let bytes: Uint8Array | undefined;
+  let length = 0;
+  return {
+    kind: 'bytes',
+    add(part) {
+      if (length + part.length >= HELD_LENGTH_MAX) return false;
+      (bytes ??= new Uint8Array(HELD_LENGTH_MAX)).set(part, length);
+      length += part.length;
+      return true;
+    },
+    take() {
+      const taken = length === 0 ? undefined : bytes?.subarray(0, length);
+      length = 0;
+      return taken && toBase64(taken);
+    },
+    textOf: toBase64,
+  };
+}
+
 /** Sends a body that is a stream to the caller, and leaves it empty. Does nothing unless the call streams. */
 async function streamResponse(response: Response, slot: number): Promise<void> {
   const state = stateOf(response);
@@ -83,12 +104,13 @@ async function streamResponse(response: Response, slot: number): Promise<void> {
   };
   // A stream may be silent for long, and its next chunk would tell of a hang-up too late.
   cancelAtHangUp(slot, cancel);
-  const sender = partSender(slot, 'bytes');
+  const sender = partSender(slot, byteGatherer());
   try {
     for (let next = await reader.read(); !next.done; next = await reader.read()) {
       const chunk: unknown = next.value;
       checkChunk(chunk);
-      if (!(await sender.send(toBase64(chunk)))) await cancel();
+      const sent = sender.send(chunk);
+      if (sent !== true && !(await sent)) await cancel();
     }
   } finally {
     await sender.drain();

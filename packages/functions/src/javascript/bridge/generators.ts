@@ -5,7 +5,7 @@ import { decode } from './decode.ts';
 import { encode } from './encode.ts';
 import { sendRequest } from './host.ts';
 import { apply, asArray, getPrototypeOf, isPrototypeOf, list } from './primordials.ts';
-import { partSender } from './stream-parts.ts';
+import { type Gatherer, HELD_LENGTH_MAX, partSender } from './stream-parts.ts';
 
 type Step = (value?: unknown) => IteratorResult<unknown> | Promise<IteratorResult<unknown>>;
 
@@ -29,11 +29,30 @@ export const sendChunk = (
 ): Promise<boolean> =>
   sendRequest(slot, 'chunk', [kind, text], (_tag, texts) => texts[0] === 'true');
 
+/** One line for each value, since compact JSON has no line break. */
+function eventGatherer(): Gatherer<string> {
+  let lines: string | undefined;
+  return {
+    kind: 'event',
+    add(text) {
+      if ((lines?.length ?? 0) + text.length >= HELD_LENGTH_MAX) return false;
+      lines = lines === undefined ? text : `${lines}\n${text}`;
+      return true;
+    },
+    take() {
+      const taken = lines;
+      lines = undefined;
+      return taken;
+    },
+    textOf: (text) => text,
+  };
+}
+
 /** Resolves with the values that were not sent. */
 export async function runGenerator(slot: number, generator: unknown): Promise<unknown[]> {
   const { next, end } = isPrototypeOf(ASYNC.prototype, generator) ? ASYNC : SYNC;
   const opened = await sendRequest(slot, 'chunk', ['open'], (_tag, texts) => texts[0]);
-  const sender = opened === 'true' ? partSender(slot, 'event') : undefined;
+  const sender = opened === 'true' ? partSender(slot, eventGatherer()) : undefined;
   let isWanted = opened !== 'null';
   const values = list<unknown>();
   try {
@@ -43,7 +62,10 @@ export async function runGenerator(slot: number, generator: unknown): Promise<un
       // Encoded immediately, since the generator may later change the value.
       const text = encode('A yielded value', step.value) ?? 'null';
       if (sender === undefined) values[values.length] = decode(text);
-      else isWanted = await sender.send(text);
+      else {
+        const sent = sender.send(text);
+        isWanted = sent === true || (await sent);
+      }
     }
   } finally {
     if (sender !== undefined) await sender.drain();

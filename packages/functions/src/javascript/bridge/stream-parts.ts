@@ -6,25 +6,32 @@ import { noteChunk } from './hang-up.ts';
 import { type Read, sendRequest } from './host.ts';
 import { now, subscribe } from './primordials.ts';
 
-/** Neither JSON nor base64 has this character. */
-export const PART_SEPARATOR = '\0';
-
 /** The host bounds how far a function runs ahead, so it must hear of the parts this soon. */
-const HELD_LENGTH_MAX = 4_096;
+export const HELD_LENGTH_MAX = 4_096;
 const HELD_MS_MAX = 2;
 
-export interface PartSender {
+/** Joins short parts into the text of one chunk. */
+export interface Gatherer<Part> {
+  readonly kind: 'event' | 'bytes';
+  /** Returns false, and adds nothing, if the part does not fit. */
+  readonly add: (part: Part) => boolean;
+  /** Removes all parts. `undefined` if there are none. */
+  readonly take: () => string | undefined;
+  readonly textOf: (part: Part) => string;
+}
+
+export interface PartSender<Part> {
   /** Gives whether the caller still listens, as far as that is known. */
-  readonly send: (text: string) => boolean | Promise<boolean>;
+  readonly send: (part: Part) => boolean | Promise<boolean>;
   /** Resolves when every part has been sent, or the caller has hung up. */
   readonly drain: () => Promise<void>;
 }
 
 const ignore = (): void => undefined;
 
-export function partSender(slot: number, kind: 'event' | 'bytes'): PartSender {
+export function partSender<Part>(slot: number, held: Gatherer<Part>): PartSender<Part> {
+  const { kind } = held;
   let isOpen = true;
-  let held: string | undefined;
   let holdsUntilMs = 0;
   /** Ends with the round trip during which parts are held. They then leave, also if no further one comes. */
   let roundTrip: Promise<unknown> | undefined;
@@ -35,8 +42,7 @@ export function partSender(slot: number, kind: 'event' | 'bytes'): PartSender {
     return isOpen;
   };
   const passHeld = (): void => {
-    const text = held;
-    held = undefined;
+    const text = held.take();
     // Only a part that is too large is refused, and no such part is held.
     if (text !== undefined)
       void subscribe(sendRequest(slot, 'chunk', [kind, text], onReply), ignore, ignore);
@@ -57,16 +63,15 @@ export function partSender(slot: number, kind: 'event' | 'bytes'): PartSender {
   };
 
   return {
-    send(text) {
+    send(part) {
       if (!isOpen) return false;
-      if (now() < holdsUntilMs && (held?.length ?? 0) + text.length < HELD_LENGTH_MAX) {
-        held = held === undefined ? text : held + PART_SEPARATOR + text;
+      if (now() < holdsUntilMs && held.add(part)) {
         if (roundTrip === undefined) awaitRoundTrip();
         return true;
       }
       passHeld();
       noteChunk(slot);
-      return sendRequest(slot, 'chunk', [kind, text], onReply);
+      return sendRequest(slot, 'chunk', [kind, held.textOf(part)], onReply);
     },
     async drain() {
       passHeld();

@@ -16,7 +16,6 @@ import type {
   FetchRequest,
 } from '@stormglass/runtime';
 import type { DirectReply, Operation } from '../bridge/host.ts';
-import { PART_SEPARATOR } from '../bridge/stream-parts.ts';
 
 function asText(value: unknown): string {
   assert(typeof value === 'string', 'the bridge sends a text here');
@@ -88,11 +87,8 @@ function fetchedTexts(outcome: FetchOutcome): [string, ...string[]] {
 
 function parseChunk([kind, text]: readonly unknown[]): Chunk {
   if (kind === 'open') return { kind, response: text === undefined ? text : asText(text) };
-  if (kind === 'event' || kind === 'bytes') {
-    const [first = '', ...others] = asText(text).split(PART_SEPARATOR);
-    const more = others.length > 0 && { more: others };
-    return kind === 'event' ? { kind, value: first, ...more } : { kind, base64: first, ...more };
-  }
+  if (kind === 'event') return { kind, value: asText(text) };
+  if (kind === 'bytes') return { kind, base64: asText(text) };
   if (kind === 'drain') return { kind };
   return kind === 'response' ? { kind, response: asText(text) } : { kind: 'hang-up' };
 }

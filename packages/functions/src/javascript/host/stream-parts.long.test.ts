@@ -7,17 +7,19 @@ const host = createIsolateHost();
 afterAll(() => host.close());
 let version = 0;
 
-/** Runs a generator that may always run ahead. A round trip ends when the isolate has been left. */
-async function stream(body: string, { isOpen = true } = {}) {
+/** Runs a function that may always run ahead. A round trip ends when the isolate has been left. */
+async function stream(body: string, { isOpen = true, kind = 'function*' } = {}) {
   version += 1;
-  const source = `export default async function* (cloud) { ${body} }`;
+  const source = `export default async ${kind} (cloud) { ${body} }`;
   const planned = planFunction({ name: 'f', source, version });
   if (!planned.ok) throw new Error(planned.failure.detail);
   const crossings: string[][] = [];
   /** A sleep of the function lasts until the value "last" has crossed. */
   const hasSentLast = Promise.withResolvers<void>();
   const onChunk = (chunk: Chunk, reply: (reply: CloudReply) => void): void => {
-    if (chunk.kind === 'event') crossings.push([chunk.value, ...(chunk.more ?? [])]);
+    if (chunk.kind === 'hang-up') return;
+    if (chunk.kind === 'event') crossings.push(chunk.value.split('\n'));
+    if (chunk.kind === 'bytes') crossings.push([Buffer.from(chunk.base64, 'base64').toString()]);
     if (crossings.at(-1)?.at(-1) === '"last"') hasSentLast.resolve();
     if (chunk.kind === 'drain') setImmediate(reply, { status: 'values', values: [String(isOpen)] });
     else reply({ status: 'values', values: ['true', 'ahead'] });
@@ -53,7 +55,7 @@ test.each([
 
 test('the last rows of a burst cross while the generator waits', async () => {
   const { outcome, crossings } = await stream(
-    `${ROWS} yield 'a\\0b'; yield 'last'; await cloud.sleep(1);`,
+    `${ROWS} yield 'a\\nb'; yield 'last'; await cloud.sleep(1);`,
   );
   expect([outcome.status, crossings.flat().length]).toEqual(['returned', 10_002]);
 });
@@ -61,4 +63,18 @@ test('the last rows of a burst cross while the generator waits', async () => {
 test('a hang-up at the end of a round trip ends the generator', async () => {
   const { outcome } = await stream('for (;;) yield 1;', { isOpen: false });
   expect(outcome.status).toBe('returned');
+});
+
+test('the quick parts of a body cross as one, also from a buffer that the source reuses', async () => {
+  const { outcome, crossings } = await stream(
+    `let row = 0; const reused = new Uint8Array(9), encoder = new TextEncoder();
+    return new Response(new ReadableStream({ pull(controller) {
+      if (row === 10_000) return controller.close();
+      controller.enqueue(reused.subarray(1, 1 + encoder.encodeInto(row++ + ',', reused.subarray(1)).written));
+    } }, { highWaterMark: 0 }));`,
+    { kind: 'function' },
+  );
+  expect([outcome.status, crossings.flat().join('')]).toEqual(['returned', `${rows.join()},`]);
+  expect(crossings.length).toBeLessThan(2_500);
+  expect(Math.max(...crossings.flat().map(({ length }) => length))).toBeLessThanOrEqual(4_096);
 });

@@ -46,6 +46,14 @@ const answer = (reply: Reply, yes: boolean): void =>
 const bytesOfBase64 = (text: string): number =>
   (text.length / 4) * 3 - (text.endsWith('==') ? 2 : Number(text.endsWith('=')));
 
+/** The bytes that events add to their text. It has a line for each value that a host has gathered. */
+function frameBytesOf(text: string): number {
+  let bytes = EVENT_FRAME_BYTES;
+  for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1))
+    bytes += EVENT_FRAME_BYTES - 1;
+  return bytes;
+}
+
 const VALIDATED_WRITE = /cloud\s*\??\.\s*(?:update|putIfAbsent)\b/u;
 
 /**
@@ -158,7 +166,7 @@ export class CallStream implements Streaming {
       reply({ status: 'refused', failure: TOO_LARGE });
       return;
     }
-    const bytes = size + (isEvent ? EVENT_FRAME_BYTES * texts.length : 0);
+    const bytes = size + (isEvent ? texts.reduce((sum, text) => sum + frameBytesOf(text), 0) : 0);
     this.#queue.add({ texts, bytes }, (isOpen, isAhead) =>
       isAhead === true ? reply(AHEAD) : answer(reply, isOpen),
     );
