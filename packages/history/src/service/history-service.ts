@@ -77,6 +77,7 @@ export function makeHistoryService(settings: HistorySettings) {
   const reaches = new Map<number, Generator<undefined, unknown>>();
   const recent = {
     pages: new RecentAnswers<RunPage>(store),
+    totals: new RecentAnswers<ReturnType<Readers['countRuns']>>(store),
     marks: new RecentAnswers<ReturnType<Readers['marksOfRuns']>>(store),
     summaries: new RecentAnswers<ReturnType<Readers['summariesOfRuns']>>(store),
     keyVersions: new RecentAnswers<KeyVersions>(store),
@@ -136,7 +137,9 @@ export function makeHistoryService(settings: HistorySettings) {
         recent.pages.get([filter, limit], () => findRuns(store, filter, limit)),
       ),
     count: (filter: RunFilter, counted: readonly InvocationId[]) =>
-      search(({ countRuns }) => countRuns(store, filter, counted)),
+      search(({ countRuns }) =>
+        recent.totals.get([filter, counted], () => countRuns(store, filter, counted)),
+      ),
     failures: (after: number) => search(({ failuresAfter }) => failuresAfter(store, after)),
     latest: (dags: readonly string[]) => search(({ latestRuns }) => latestRuns(store, dags)),
     marks: (runs: readonly MarkedRun[]) =>

@@ -3,6 +3,7 @@ import { outlastsBlocks, readKeyVersions } from '../keys/key-versions.ts';
 import { findRuns } from '../search/find-runs.ts';
 import { OpenBlock } from '../store/block.ts';
 import { fillHistory } from '../testkit/test-history.ts';
+import { makeHistoryService } from './history-service.ts';
 import { RecentAnswers } from './recent-answers.ts';
 
 const runs = Array.from({ length: 400 }, (_, at) => ({
@@ -69,4 +70,15 @@ test('a repeated search for text does not read the blocks that lack it again', (
   };
   const first = workOfSearch();
   expect(workOfSearch()).toBeLessThan(first / 4);
+});
+
+test('runs are counted again only when the history or the runs in memory have changed', async () => {
+  const service = makeHistoryService({ path: ':memory:', bytesMax: 2 ** 24 });
+  const count = (...counted: string[]) => service.count({ targets: [] }, counted);
+  const first = await count('a');
+  expect(await count('a')).toBe(first);
+  expect((await count('a', 'b')).runs).toBe(2);
+  append({ append: service.append, newest: 0 });
+  expect(await count('a')).not.toBe(first);
+  await service.close();
 });

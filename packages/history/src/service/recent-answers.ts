@@ -1,5 +1,5 @@
 /**
- * Remembers the answers to recent searches, since an open page of the studio repeats its search every two
+ * Remembers the answers to recent searches, since an open page of the studio repeats its search every few
  * seconds. An answer is used again only while the history cannot have changed it.
  */
 import { hash } from 'node:crypto';
@@ -8,8 +8,8 @@ import { LRUCache } from 'lru-cache';
 import type { BlockStore } from '../store/block-store.ts';
 
 const ANSWERS_MAX = 16;
-/** An answer that nobody has asked for in this time is dropped. */
-const UNUSED_MS = 10_000;
+/** An answer that nobody has asked for in this time is dropped. Counts are polled every 15 s. */
+const UNUSED_MS = 20_000;
 
 interface Remembered<Answer> {
   readonly answer: Answer;
