@@ -46,7 +46,9 @@ function excessOf(issue: z.core.$ZodIssue, value: unknown): string | undefined {
   if (typeof value !== 'string' && !Array.isArray(value)) return undefined;
   const limit = Number(issue.maximum);
   const unit = typeof value === 'string' ? 'characters' : 'items';
-  return unit === 'characters' && limit >= 64 * KILOBYTE && limit % KILOBYTE === 0
+  // The limit counts characters, which only in ASCII are bytes.
+  const isAscii = typeof value === 'string' && Buffer.byteLength(value) === value.length;
+  return isAscii && limit >= 64 * KILOBYTE && limit % KILOBYTE === 0
     ? `has ${Math.ceil(value.length / KILOBYTE).toLocaleString('en')} KB, and the limit is ${(limit / KILOBYTE).toLocaleString('en')} KB`
     : `has ${value.length.toLocaleString('en')} ${unit}, and the limit is ${limit.toLocaleString('en')}`;
 }

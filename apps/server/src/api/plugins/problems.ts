@@ -45,7 +45,7 @@ export function bodyTooLarge({ headers, routeOptions }: FastifyRequest): Failure
     routeOptions.url?.endsWith('/bundles') === true
       ? BUNDLE_REMEDY
       : 'PUT large values into keys in parts, and name those in "references".';
-  return { type: 'body-too-large', detail: `${limit}${came && `, ${came}`}. ${remedy}` };
+  return { type: 'body-too-large', detail: `${limit}${came && `, and ${came}`}. ${remedy}` };
 }
 
 function problemOfError(error: FastifyError | UnreadableBody, request: FastifyRequest): Problem {
