@@ -773,9 +773,7 @@ ${keyword} main():
       });
       void f.result().catch(() => undefined);
       const sent = () =>
-        f.requests.flatMap(({ chunk }) =>
-          chunk?.kind === 'event' ? [chunk.value, ...(chunk.more ?? [])] : [],
-        );
+        f.requests.flatMap(({ chunk }) => (chunk?.kind === 'event' ? chunk.value.split('\n') : []));
       await expect.poll(() => sent().at(-1), { timeout: slow.timeout }).toBe('"last"');
       expect(sent().slice(0, -1)).toEqual(
         Array.from({ length: 500 }, (_, n) => JSON.stringify({ n, text: 'ü\0' })),

@@ -133,7 +133,7 @@ class _Sender:
         elif part.__class__ is bytes:
             text = f'{{"$bytes":"{binascii.b2a_base64(part, newline=False).decode()}"}}'
         else:
-            text = values.dumps(("", part), in_frame=True)[4:-1]
+            text = values.dumps_plain(part) or values.dumps(("", part), in_frame=True)[4:-1]
             if _LONG_INTEGER.search(text):
                 return 0
         if len(text) >= _HELD_BYTES_MAX:
