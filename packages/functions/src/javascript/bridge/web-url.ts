@@ -1,5 +1,6 @@
 /**
- * `URL` and `URLSearchParams`. The host parses all but short and well-formed queries, so the rules are those of the standard.
+ * `URL` and `URLSearchParams`. The host parses all but short and well-formed queries, so the rules
+ * are those of the standard.
  */
 import { callService, label, provide } from './web-support.ts';
 

@@ -176,8 +176,10 @@ test('Buffer searches, compares and fills bytes as Node does', async () => {
       for (const range of [[], [2], [2, 9], [9, 2], [undefined, 3], [11], [-1], [0, 12]])
         for (const encoding of typeof value === 'string' ? [[], ['latin1'], ['base64url']] : [[]])
           if (value !== 'a' || encoding[0] !== 'base64url')
-            try { all.push([value, range, encoding, [...Buffer.alloc(13, 7).subarray(1, 12).fill(value, ...range, ...encoding)]].join()) }
-            catch (error) { all.push(error.name) }
+            try {
+              const filled = Buffer.alloc(13, 7).subarray(1, 12).fill(value, ...range, ...encoding);
+              all.push([value, range, encoding, ...filled].join());
+            } catch (error) { all.push(error.name) }
     all.push([bytes.subarray(1), bytes.map((byte) => byte), bytes.filter(Boolean)].map(Buffer.isBuffer));
     return all`;
   expect(await inArtifact(body)).toEqual(await inNode(body));
@@ -225,11 +227,14 @@ const DIGESTS = `const { createHash, createHmac, getHashes } = require('crypto')
 test('hashes and HMACs in parts of any size give what Node gives', async () => {
   const body = `${DIGESTS}
     for (const name of ['md5', 'ripemd160', 'SHA-1', 'sha256', 'sha512-256', 'sha3-384'])
-      for (const [size, count] of [[0, 2], [7, 3], [7, 400], [1_000, 70], [8_192, 4], [8_193, 2], [70_000, 1]]) {
+      for (const [size, count] of [[0, 2], [7, 3], [7, 400], [1_000, 70], [8_192, 4],
+        [8_193, 2], [70_000, 1]]) {
         const hash = feed(createHash(name).update('ü'), size, count), copy = hash.copy().update('a');
         const hmac = feed(createHmac(name, 'key'), size, count);
-        all.push(feed(hash, size, count).digest('hex'), copy.digest('hex'), hmac.digest('hex'), hmac.digest('hex'));
-        for (const late of [() => hash.digest(), () => hash.update('a'), () => hash.copy(), () => hmac.update('a')])
+        all.push(feed(hash, size, count).digest('hex'), copy.digest('hex'),
+          hmac.digest('hex'), hmac.digest('hex'));
+        for (const late of [() => hash.digest(), () => hash.update('a'), () => hash.copy(),
+          () => hmac.update('a')])
           try { late() } catch (error) { all.push(error.code) }
       }
     const reused = Buffer.alloc(5), hash = createHash('sha1');
@@ -266,15 +271,19 @@ test('a placeholder is refused at any offset of a short or a long part', async (
 });
 
 test('short texts and queries are converted as Node does', async () => {
-  const body = `const all = [], attempt = (work) => { try { return work() } catch (error) { return error.name } };
-    for (const text of ['', 'a b', "!'()~*-._", 'ü€😀', '\\ud800', '\\ufeffa', '%41', '%', '%zz', '%c3', '%EF%BB%BFa', '??a=1',
-      'a=b=c&&=d&e', 'a+b=%2B%20', 'YQ==', 'YQ', 'YQ=', 'YR==', 'Y Q==', '-_8=', 'ÿ']) {
+  const body = `const all = [];
+    const attempt = (work) => { try { return work() } catch (error) { return error.name } };
+    for (const text of ['', 'a b', "!'()~*-._", 'ü€😀', '\\ud800', '\\ufeffa', '%41', '%', '%zz', '%c3',
+      '%EF%BB%BFa', '??a=1', 'a=b=c&&=d&e', 'a+b=%2B%20', 'YQ==', 'YQ', 'YQ=', 'YR==', 'Y Q==', '-_8=', 'ÿ']) {
       const bytes = new TextEncoder().encode(text);
-      all.push([...bytes], [...new URLSearchParams(text)], String(new URLSearchParams([[text, text]])),
-        attempt(() => atob(text)), attempt(() => btoa(text)), new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes));
+      all.push([...bytes], [...new URLSearchParams(text)],
+        String(new URLSearchParams([[text, text]])),
+        attempt(() => atob(text)), attempt(() => btoa(text)),
+        new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes));
       for (let cut = 0; cut <= bytes.length; cut += 1) {
         const decoder = new TextDecoder();
-        all.push([decoder.decode(bytes.slice(0, cut), { stream: true }), decoder.decode(bytes.slice(cut)), decoder.decode(bytes)]);
+        all.push([decoder.decode(bytes.slice(0, cut), { stream: true }), decoder.decode(bytes.slice(cut)),
+          decoder.decode(bytes)]);
       }
     }
     return Buffer.from(JSON.stringify(all)).toString()`;
