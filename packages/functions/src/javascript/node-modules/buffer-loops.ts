@@ -87,7 +87,7 @@ export function speedUpLoops(): void {
     const [from = 0, to = this.length] = named === -1 ? rest : rest.slice(0, named);
     if (!isIndex(from, this.length) || !isIndex(to, this.length)) return undefined;
     if (typeof value === 'number') return plain.fill.call(this, value, from, to);
-    const encoding = String(rest[named] ?? 'utf8');
+    const encoding = rest.find((one) => typeof one === 'string') ?? 'utf8';
     const isText = typeof value === 'string' && Bytes.isEncoding(encoding);
     const pattern = isText ? Bytes.from(value, encoding) : value;
     if (!(pattern instanceof Uint8Array) || pattern.length === 0) return undefined;
