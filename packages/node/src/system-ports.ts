@@ -40,6 +40,10 @@ export const nodeTimers: Timers = {
     const timer = setTimeout(wake, Math.min(delayMs, DELAY_MS_MAX));
     return () => clearTimeout(timer);
   },
+  immediately: (wake) => {
+    const immediate = setImmediate(wake);
+    return () => clearImmediate(immediate);
+  },
   inLaterTurn,
   atTurnEnd: (step) => void setImmediate(step),
 };

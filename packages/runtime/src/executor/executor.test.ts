@@ -435,3 +435,23 @@ test('[EXEC15] the scheduler ends the attempt at a weaker level, with retries, o
   ])
     expect(outcome).toEqual({ toNotify: ['w1'], released: 0 });
 });
+
+test('a sleep of zero needs no timer, and ends with its call', () => {
+  const stage = new ExecutorStage('w1', 'lww');
+  const wakes = new Set<() => void>();
+  const immediately = (wake) => {
+    wakes.add(wake);
+    return () => void wakes.delete(wake);
+  };
+  Object.assign(stage.ports.timers, { immediately });
+  stage.start();
+  const [call] = stage.calls;
+  const woken: number[] = [];
+  for (const delayMs of [0, 1]) call.request({ type: 'sleep', delayMs }, () => woken.push(delayMs));
+  for (const wake of wakes) wake();
+  expect(woken).toEqual([0]);
+  wakes.clear();
+  call.request({ type: 'sleep', delayMs: 0 }, () => woken.push(-1));
+  call.finished({ status: 'returned', value: '1' });
+  expect(wakes.size).toBe(0);
+});

@@ -6,6 +6,11 @@ export type Cancel = () => void;
 export interface Timers {
   readonly after: (delayMs: number, wake: () => void) => Cancel;
   /**
+   * Like `after(0, wake)`, without the millisecond that a real timer waits at least. Absent where time is
+   * simulated.
+   */
+  readonly immediately?: (wake: () => void) => Cancel;
+  /**
    * Continues long-running work in a later event-loop turn. Such steps keep their order, but requests and
    * timers may run between them.
    */

@@ -747,10 +747,16 @@ export class CloudApi {
 
   #sleep(call: Call, delayMs: number, reply: Reply): void {
     const cancels = this.#cancelsOf(call);
-    const cancel = this.#options.ports.timers.after(Math.min(delayMs, SLEEP_MS_MAX), () => {
+    const { timers } = this.#options.ports;
+    const wake = (): void => {
       cancels.delete(cancel);
       reply({ status: 'done' });
-    });
+    };
+    // A function's `setImmediate` is a sleep of zero, and packages call it in loops.
+    const cancel: Cancel =
+      delayMs === 0 && timers.immediately !== undefined
+        ? timers.immediately(wake)
+        : timers.after(Math.min(delayMs, SLEEP_MS_MAX), wake);
     cancels.add(cancel);
   }
 
