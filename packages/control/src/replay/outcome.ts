@@ -61,7 +61,7 @@ export function outcomeOf(pass: Pass, answer: InvocationAnswer): unknown {
   );
   return {
     result: resultOf(answer),
-    stream: pass.chunks.join('\n'),
+    stream: pass.chunks.join(''),
     writes: Object.fromEntries(Array.from(writes, ([key, final]) => [key, finalOf(final)])),
     deferred: unordered(
       deferred.map(({ request }) => ({

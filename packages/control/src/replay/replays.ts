@@ -352,7 +352,7 @@ export class Replays {
         node: '',
         kind: 'result',
         name: 'stream',
-        text: JSON.stringify(pass.chunks.join('\n').split('\n')),
+        text: JSON.stringify(pass.chunks.join('').replace(/\n$/u, '').split('\n')),
       });
     if (failure !== undefined && failure.error === undefined)
       more.push({ node: '', ...failedResult({ name: failure.type, message: failure.detail }) });

@@ -58,6 +58,7 @@ export type Chunk =
    */
   | {
       readonly kind: 'event';
+      /** One line of JSON for each value. */
       readonly value: EncodedValue;
       readonly more?: readonly EncodedValue[];
     }

@@ -592,3 +592,23 @@ test('a retry is replayed with the outcomes that it began with', async () => {
   expect(await replay(invocation)).toMatchObject(SAME);
   expect(await replay(invocation, { second: '(n) => n' })).toMatchObject(DIFFERS);
 });
+
+test("a streamed body is compared by its bytes, however the function's parts were cut", async () => {
+  const server = await startServerWithPast();
+  const { ok, define, functionsOf, settled } = server;
+  const streaming = (parts: string[]) => `() => new Response(new ReadableStream({
+    start(controller) {
+      for (const part of ${JSON.stringify(parts)}) controller.enqueue(new TextEncoder().encode(part));
+      controller.close();
+    },
+  }))`;
+  await define({ rows: streaming(['a,1', '\nä', ',2\n']) });
+  const http = { method: 'GET', path: '/rows', auth: 'none', stream: true };
+  const { url } = await ok('PUT', '/triggers/rows', { function: 'rows', http });
+  expect(await call(url)).toMatchObject({ text: 'a,1\nä,2\n' });
+  await settled();
+  const replay = (parts: string[]) =>
+    ok('POST', '/replays', { draft: { functions: functionsOf({ rows: streaming(parts) }) } });
+  expect(await replay(['a,1\nä,2\n'])).toMatchObject({ same: 1, differs: 0 });
+  expect(await replay(['a,1\nö,2\n'])).toMatchObject({ same: 0, differs: 1 });
+});

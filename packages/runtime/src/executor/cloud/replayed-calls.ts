@@ -27,6 +27,7 @@ import { StepQueue } from '../../turns/step-queue.ts';
 import { deferredOf } from '../attempt/deferred-request.ts';
 import type { Call, LocalAttempt } from '../attempt/local-attempt.ts';
 import { optionsOfList } from './call-queries.ts';
+import { textOfChunk } from './chunk-text.ts';
 
 type Reply = (reply: CloudReply) => void;
 type Values = readonly (EncodedValue | undefined)[];
@@ -229,15 +230,7 @@ export class ReplayedCalls {
   /** Stands in for the endpoint's caller, which takes every chunk and never hangs up. */
   askCaller(call: Call, ask: OutboundAsk, then: (isOpen: boolean) => void): void {
     if (ask.type !== 'chunk') return;
-    const { chunk } = ask;
-    const parts =
-      chunk.kind === 'event'
-        ? [chunk.value, ...(chunk.more ?? [])]
-        : [
-            chunk.response ?? [],
-            chunk.kind === 'bytes' ? [chunk.base64, ...(chunk.more ?? [])] : [],
-          ].flat();
-    this.#send(call, { type: 'chunk', text: parts.join('\n') }, () => then(true));
+    this.#send(call, { type: 'chunk', text: textOfChunk(ask.chunk) }, () => then(true));
   }
 
   link(call: Call, path: string, reply: Reply): void {

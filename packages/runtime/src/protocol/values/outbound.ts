@@ -116,6 +116,7 @@ export const isLive = (mode: z.infer<typeof streamMode> | undefined): boolean =>
 const more = z.array(z.string()).optional();
 
 const sentChunk = z.discriminatedUnion('kind', [
+  /** Each text has one line of JSON for each value. */
   z.object({ kind: z.literal('event'), value: z.string(), more }),
   /** The first chunk carries the response's `{statusCode, headers}`. */
   z.object({ kind: z.literal('bytes'), base64: z.string(), response: z.string().optional(), more }),

@@ -64,7 +64,7 @@ const replayStep = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['flush', 'commit']) }),
   z.object({ type: z.literal('send'), to: z.string(), message: z.string() }),
   z.object({ type: z.literal('recv'), timeoutMs: z.number().optional() }),
-  /** A part of a streamed response. */
+  /** A part of a streamed response. The texts of its parts are compared after concatenation. */
   z.object({ type: z.literal('chunk'), text: z.string() }),
   z.object({ type: z.literal('link'), path: z.string() }),
   /** `terms` has the wait's settings and ports. */
