@@ -165,6 +165,9 @@ export class LimitedClient {
         }),
       );
     let answer = await submit(manner === 'accepted' || manner === 'cancelled');
+    // The look before the repeat has to show the run, which may be using the limit's place.
+    if (answer?.ok === true && answer.value.status === 'accepted')
+      this.#ids.set(name, answer.value.invocation);
     if (identity !== undefined && answer?.ok === true) await submit(false);
     if (identity !== undefined && answer?.ok === false) answer = await submit(true);
     if (answer?.ok !== true) return;
