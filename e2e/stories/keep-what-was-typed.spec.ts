@@ -13,6 +13,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { ApiDriver } from '../drivers/api-driver.ts';
 import { BlockDriver } from '../drivers/block-driver.ts';
+import { idle } from '../drivers/idle.ts';
 import type { StudioDriver } from '../drivers/studio-driver.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
@@ -299,4 +300,30 @@ test('every long id names its run', async ({ api }) => {
     expect(await unwrap(getInvocation(api.client, run))).toMatchObject({ name });
     await unwrap(resumeByName(api.client, { dag: 'wait', name }, 'paid'));
   }
+});
+
+test('an answer reaches a new block whose panel has closed meanwhile', async ({
+  api,
+  page,
+  studio,
+}) => {
+  using service = await startService(api);
+  const block = await begin(studio);
+  await block.add('HTTP request');
+  await block.type('URL', `get ${service.url}/orders`);
+  await studio.press('Tab');
+  const closed = Promise.withResolvers<void>();
+  await page.route(/\/functions\/blockRequest\/invocations/u, async (route) => {
+    await closed.promise;
+    await route.continue();
+  });
+  await block.button('Send it').click();
+  await block.button('Close').click();
+  // The block gets its name when its panel closes.
+  await studio.expectNodes('get-orders');
+  expect(service.ledger).toEqual([]);
+  closed.resolve();
+  await idle(page);
+  await studio.selectNode('get-orders');
+  await expect(block.preview.getByRole('status')).toContainText('17841405822304914');
 });

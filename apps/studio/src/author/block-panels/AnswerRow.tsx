@@ -1,16 +1,19 @@
 /** Gives the example a service's answer: a pasted one, or that of the request itself. */
 import { canonicalJson } from '@stormglass/core';
 import { useEffect, useRef, useState } from 'react';
-import { useBackend } from '../../base/backend/backend.ts';
+import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import { documentStore } from '../../base/document/document-store.ts';
-import { chipsInForm, type FormOf } from '../../base/document/forms.ts';
-import { noteAttempts } from '../../base/document/run-form-store.ts';
+import { chipsInForm, type FormOf, type Pages } from '../../base/document/forms.ts';
+import { followingCard, noteAttempts } from '../../base/document/run-form-store.ts';
 import { readTyped } from '../../base/run/form/invocation-form.ts';
 import { valueWithin } from '../../base/text/short-value.ts';
 import { ActionDialog } from '../../base/ui/ActionDialog.tsx';
 import { whileBusy } from '../../base/ui/busy.ts';
 import { Button } from '../../base/ui/Button.tsx';
 import { Field } from '../../base/ui/Field.tsx';
+import { showNote } from '../canvas/interaction-store.ts';
+import { getSketch } from '../drawing/use-drawing.ts';
+import { changeForm } from '../edits/actions.ts';
 import { setAnswer } from '../example/example-store.ts';
 import {
   type CardPreview,
@@ -43,6 +46,17 @@ function whyNot(form: Request, sent: SentRequest | undefined): string | undefine
   if (chips.some((chip) => '$link' in chip))
     return 'Only a run can create a wait’s link. Paste an answer, or run the DAG.';
   return hasUnknown(sent) ? 'The example does not know all the values of this request.' : undefined;
+}
+
+/** Stores what *Send it* has found out about the pages, unless the user has changed that setting since. */
+function keepPages(backend: Backend, card: string, sent: Pages | undefined, found: Pages): void {
+  const now = getSketch(backend).card(card)?.form;
+  const isAsSent = (pages: Pages | undefined) =>
+    canonicalJson(pages ?? null) === canonicalJson(sent ?? null);
+  if (now?.block === 'request' && isAsSent(now.pages) && !isAsSent(found))
+    void changeForm(backend, card, { ...now, pages: found }).then(
+      (refusal) => refusal && showNote(refusal),
+    );
 }
 
 function PasteAnswer({
@@ -83,11 +97,9 @@ interface AnswerRowProps {
   readonly card: string;
   readonly form: Request;
   readonly preview: CardPreview | undefined;
-  /** Changes the form as it is by then. */
-  readonly onChange: (change: (now: Request) => Request) => void;
 }
 
-export function AnswerRow({ card, form, preview, onChange }: AnswerRowProps) {
+export function AnswerRow({ card, form, preview }: AnswerRowProps) {
   const backend = useBackend();
   const { about } = useCardFields(card);
   const [dialog, setDialog] = useState<'paste' | 'send'>();
@@ -96,25 +108,28 @@ export function AnswerRow({ card, form, preview, onChange }: AnswerRowProps) {
     readonly form: string;
     readonly text: string | undefined;
   }>();
+  const status = useRef<HTMLSpanElement>(null);
   const sent = preview?.operations.find((operation) => operation.kind === 'request');
   const isSafe = /^(?:GET|HEAD)$/u.test(form.method);
   async function perform(): Promise<string | undefined> {
-    noteAttempts(documentStore.getState().name, [card]);
-    const { page, pages, problem } = await whileBusy(
-      sendExample(backend, form, (chip) => about(chip).value),
+    const dag = documentStore.getState().name;
+    noteAttempts(dag, [card]);
+    // Meanwhile the panel may close, which gives a new block its name, and another DAG may open.
+    const [{ page, pages, problem }, id] = await whileBusy(
+      followingCard(
+        dag,
+        card,
+        sendExample(backend, form, (chip) => about(chip).value),
+      ),
     );
-    const isChanged =
-      pages !== undefined && canonicalJson(pages) !== canonicalJson(form.pages ?? null);
-    if (isChanged)
-      onChange((now) =>
-        canonicalJson(now.pages ?? null) === canonicalJson(form.pages ?? null)
-          ? { ...now, pages }
-          : now,
-      );
+    if (id === undefined) return problem;
+    const isOpen = documentStore.getState().name === dag;
+    if (isOpen && pages !== undefined) keepPages(backend, id, form.pages, pages);
+    if (isOpen && problem !== undefined && status.current === null) showNote(`${id}: ${problem}`);
     setRefusal({ form: requestText({ ...form, pages: pages ?? form.pages }), text: problem });
     if (page === undefined) return problem;
-    noteSentPage(page);
-    setAnswer(card, page.body);
+    noteSentPage(dag, page);
+    setAnswer(id, page.body, dag);
     return undefined;
   }
   function press() {
@@ -126,7 +141,6 @@ export function AnswerRow({ card, form, preview, onChange }: AnswerRowProps) {
   }
   const origin = preview?.origin;
   const reason = refusal?.form === requestText(form) ? refusal.text : undefined;
-  const status = useRef<HTMLSpanElement>(null);
   // Below a long request, the reason would lie beyond the panel's end.
   useEffect(() => {
     if (reason !== undefined) status.current?.scrollIntoView({ block: 'nearest' });

@@ -7,8 +7,8 @@ let lastSent:
   | { readonly dag: string; readonly text: string; readonly headers: Headers }
   | undefined;
 
-export function noteSentPage({ body, headers }: FirstPage): void {
-  lastSent = { dag: documentStore.getState().name, text: JSON.stringify(body), headers };
+export function noteSentPage(dag: string, { body, headers }: FirstPage): void {
+  lastSent = { dag, text: JSON.stringify(body), headers };
 }
 
 export function firstPageOf(body: unknown): FirstPage | undefined {

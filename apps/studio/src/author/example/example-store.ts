@@ -15,7 +15,7 @@ let watchers = 0;
 let stop: Promise<() => void> | undefined;
 
 /** The example is played for as long as a component asks for it. Its code loads then. */
-function usePlayed<T>(select: (preview: Preview) => T): T {
+export function usePlayed<T>(select: (preview: Preview) => T): T {
   const backend = useBackend();
   useEffect(() => {
     watchers += 1;
@@ -47,10 +47,9 @@ export const showItem = (box: string, at: number): void =>
  * Says what the example takes a card to give: a service's answer, a function's result, or a wait's answer such
  * as `{ok: false}` or `TIMED_OUT`. It stays in this browser. `undefined` takes it away.
  */
-export function setAnswer(card: string, value: unknown): void {
-  const { name } = documentStore.getState();
-  const answers = new Map(formOf(name).answers);
+export function setAnswer(card: string, value: unknown, dag = documentStore.getState().name): void {
+  const answers = new Map(formOf(dag).answers);
   if (value === undefined) answers.delete(mockId(card));
   else answers.set(mockId(card), JSON.stringify(value));
-  changeForm(name, { answers });
+  changeForm(dag, { answers });
 }

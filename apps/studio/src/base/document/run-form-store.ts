@@ -92,12 +92,29 @@ export function copyForm(from: DagName, to: DagName): void {
   changeForm(to, formOf(from));
 }
 
+/** The cards for which work is under way. `card` is absent once another card has taken the name. */
+const followed = new Set<{ readonly dag: DagName; card: NodeId | undefined }>();
+
+/** Waits for work on a card, and also returns the name that the card has by then. */
+export async function followingCard<T>(
+  dag: DagName,
+  card: NodeId,
+  work: Promise<T>,
+): Promise<readonly [result: T, card: NodeId | undefined]> {
+  const entry = { dag, card };
+  followed.add(entry);
+  return [await work.finally(() => followed.delete(entry)), entry.card];
+}
+
 /** Moves what was typed to the fields that `rename` names. */
 export function renameFields(
   dag: DagName,
   rename: (node: NodeId, parameter: string) => string,
 ): void {
   openForm(dag);
+  for (const entry of followed)
+    if (entry.dag === dag && entry.card !== undefined)
+      [entry.card] = splitFieldId(rename(entry.card, ''));
   const moved = (before: Texts): Texts => {
     const moves = [...before]
       .map(([from, text]) => ({ from, to: rename(...splitFieldId(from)), text }))
@@ -120,6 +137,8 @@ export function renameFields(
 
 /** Removes the mock, the answer and the attempt that a deleted node of this name has left. */
 export function forgetResults(dag: DagName, node: NodeId): void {
+  for (const entry of followed)
+    if (entry.dag === dag && entry.card === node) entry.card = undefined;
   const { mocks, answers, attempts } = formOf(dag);
   const without = (texts: Texts): Texts =>
     new Map([...texts].filter(([id]) => id !== mockId(node)));

@@ -170,7 +170,7 @@ export function RequestPanel(props: PanelProps<'request'>) {
       action={preview?.origin === undefined && !mayHaveSent ? 'Nothing has been sent.' : undefined}
       form={shown}
       preview={preview}
-      after={<AnswerRow card={card.id} form={form} preview={preview} onChange={changeLater} />}
+      after={<AnswerRow card={card.id} form={form} preview={preview} />}
     >
       {preview?.operations.map((operation, at) =>
         at > 0 && operation.kind === 'request' ? (
