@@ -7,7 +7,7 @@ import { levelOf } from '../base/document/document.ts';
 import {
   redoLabelOf,
   undoLabelOf,
-  useDocument,
+  documentOf,
   useOpenDocument,
 } from '../base/document/document-store.ts';
 import { BackToLesson } from './FromLesson.tsx';
@@ -92,7 +92,7 @@ function PublishButton() {
 }
 
 export function EditorActions({ dag }: { readonly dag: string }) {
-  const level = levelOf(useDocument());
+  const level = useOpenDocument((open) => levelOf(documentOf(open)));
   return (
     <>
       <BackToLesson dag={dag} />

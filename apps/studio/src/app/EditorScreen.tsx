@@ -76,6 +76,13 @@ function usePrefetchedEditor(): void {
     const load = () => void Promise.allSettled(panelLoaders.map((loadOne) => loadOne()));
     const timer = setTimeout(load, IDLE_AFTER_MS);
     const left = new AbortController();
+    // These are half of the editor's code, so they load only once a node or the library is approached.
+    function prefetchCodeEditor({ target }: Event): void {
+      if (!(target instanceof Element && target.closest('.react-flow__node, #library-column')))
+        return;
+      left.abort();
+      void Promise.allSettled([loadPanel(), loadCodeEditor(), loadWorkbench()]);
+    }
     for (const type of ['pointerover', 'focusin'])
       document.addEventListener(type, prefetchCodeEditor, { signal: left.signal });
     return () => {
@@ -83,12 +90,6 @@ function usePrefetchedEditor(): void {
       left.abort();
     };
   }, []);
-}
-
-/** These are half of the editor's code, so they load only once a node or the library is approached. */
-function prefetchCodeEditor({ target }: Event): void {
-  if (target instanceof Element && target.closest('.react-flow__node, #library-column') !== null)
-    void Promise.allSettled([loadPanel(), loadCodeEditor(), loadWorkbench()]);
 }
 
 interface NotOpenProps {

@@ -9,6 +9,7 @@ import {
   SquarePlay,
   Terminal,
 } from 'lucide-react';
+import { memo } from 'react';
 import { useLocation } from 'wouter';
 import { showNote } from '../author/canvas/interaction-store.ts';
 import { liveAddress, racesAddress } from '../base/address/addresses.ts';
@@ -24,6 +25,7 @@ import { Button } from '../base/ui/Button.tsx';
 import { commands, offeredCommands } from '../base/ui/commands.ts';
 import { RunIcon } from '../base/ui/RunIcon.tsx';
 import { Suspense } from '../base/ui/Suspense.tsx';
+import { useLatestCallback } from '../base/ui/use-latest-callback.ts';
 import { loadEditorDraft } from './load-saving.ts';
 import { useHasPython } from '../base/document/use-has-python.ts';
 import { useIsDraft } from '../base/document/use-is-draft.ts';
@@ -49,25 +51,30 @@ function runOneNode(): void {
   else run();
 }
 
-export function RunButton() {
-  const backend = useBackend();
+type Way = 'run' | 'tryAll' | 'runTwo';
+
+interface ButtonsProps {
+  readonly name: string;
+  readonly isEmpty: boolean;
+  readonly isStarting: boolean;
+  readonly isUnusual: boolean;
+  readonly hasPython: boolean;
+  readonly onStart: (way: Way) => void;
+}
+
+const Buttons = memo(function Buttons(props: ButtonsProps) {
+  const { name, isEmpty, isStarting, isUnusual, hasPython, onStart } = props;
   const [, navigate] = useLocation();
-  const { open } = useAddressQuery();
-  const isDraft = useIsDraft();
-  const { dag, functions, form, problem, run, ...state } = useRunForm();
-  const hasPython = useHasPython(dag.nodes);
-  const isUnusual = form.continuesSession || !form.traces;
-  const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);
   return (
-    <div className={styles['run']} data-unusual={isUnusual || undefined}>
+    <>
       <Button
         variant="primary"
         data-testid="run"
-        isDisabled={dag.nodes.length === 0}
-        isPending={state.isStarting}
-        onPress={run}
+        isDisabled={isEmpty}
+        isPending={isStarting}
+        onPress={() => onStart('run')}
       >
-        <RunIcon isPending={state.isStarting} />
+        <RunIcon isPending={isStarting} />
         Run
       </Button>
       <NativeMenu
@@ -76,8 +83,8 @@ export function RunButton() {
         className={buttonStyles['button']}
         data-variant="primary"
         data-testid="run-menu"
-        disabled={dag.nodes.length === 0}
-        data-disabled={dag.nodes.length === 0 || undefined}
+        disabled={isEmpty}
+        data-disabled={isEmpty || undefined}
         buttonContent={<ChevronDown size={14} aria-hidden />}
       >
         <MenuCommand
@@ -85,7 +92,7 @@ export function RunButton() {
           title="Try the DAG"
           hint="Writes and sends nothing"
           testId="try"
-          onChoose={state.tryAll}
+          onChoose={() => onStart('tryAll')}
         />
         <MenuCommand
           Icon={SquarePlay}
@@ -99,7 +106,7 @@ export function RunButton() {
           title={commands['run-two'].title}
           hint="Two real runs. Shows their join, or a lost update"
           keys={commands['run-two'].keys[0]}
-          onChoose={state.runTwo}
+          onChoose={() => onStart('runTwo')}
         />
         <MenuCommand
           Icon={Activity}
@@ -114,7 +121,7 @@ export function RunButton() {
             Icon={FlaskConical}
             title="Open in the Lab"
             hint="Choose the order of events, and try to break it"
-            onChoose={() => navigate(racesAddress({ kind: 'dag', name: dag.name }))}
+            onChoose={() => navigate(racesAddress({ kind: 'dag', name }))}
           />
         )}
         <MenuCommand
@@ -131,6 +138,30 @@ export function RunButton() {
           onChoose={() => openPanel(START, isUnusual ? 'options' : 'example')}
         />
       </NativeMenu>
+    </>
+  );
+});
+
+export function RunButton() {
+  const backend = useBackend();
+  const [, navigate] = useLocation();
+  const { open } = useAddressQuery();
+  const isDraft = useIsDraft();
+  const { dag, functions, form, problem, run, ...state } = useRunForm();
+  const hasPython = useHasPython(dag.nodes);
+  const isUnusual = form.continuesSession || !form.traces;
+  const start = useLatestCallback((way: Way) => ({ ...state, run })[way]());
+  const checkDraft = async () => (await loadEditorDraft()).draftForRun(backend);
+  return (
+    <div className={styles['run']} data-unusual={isUnusual || undefined}>
+      <Buttons
+        name={dag.name}
+        isEmpty={dag.nodes.length === 0}
+        isStarting={state.isStarting}
+        isUnusual={isUnusual}
+        hasPython={hasPython}
+        onStart={start}
+      />
       {problem !== undefined && (
         <div className={styles['problem']}>
           <ProblemNote problem={problem} onDismiss={() => state.setProblem(undefined)} />

@@ -3,7 +3,7 @@ import type { DagName } from '@stormglass/core';
 import { type CSSProperties, lazy, useEffect } from 'react';
 import { Canvas } from '../../author/canvas/Canvas.tsx';
 import { showNote, showVerdict, useInteraction } from '../../author/canvas/interaction-store.ts';
-import { useDrawing } from '../../author/drawing/use-drawing.ts';
+import { useFromSketch } from '../../author/drawing/use-drawing.ts';
 import type { ListedRun } from '../../base/address/addresses.ts';
 import { clearSelection } from '../../base/document/selection-store.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
@@ -63,7 +63,7 @@ interface WorkspaceProps {
 export function Workspace({ dag, otherRun }: WorkspaceProps) {
   useArrivalNote();
   const hasWorkbench = useWorkbench();
-  const { hasBlocks } = useDrawing();
+  const hasBlocks = useFromSketch(({ drawing }) => drawing.hasBlocks);
   const panel = usePanel(hasWorkbench);
   const library = useLibrary(panel.card === undefined ? 0 : panel.width, hasWorkbench);
   useCommandKeys({

@@ -3,8 +3,8 @@
  * leaves the canvas too little room. The user's own choice overrides this. It is remembered, like the width.
  */
 import { useState } from 'react';
-import { useDrawing } from '../../author/drawing/use-drawing.ts';
-import { getDocument, useDocument } from '../../base/document/document-store.ts';
+import { useFromSketch } from '../../author/drawing/use-drawing.ts';
+import { getDocument } from '../../base/document/document-store.ts';
 import { NODE_WIDTH } from '../../base/graph/node-geometry.ts';
 import { browserStorage } from '../../base/storage/safe-storage.ts';
 import { PHONE_WIDTH, useWindowWidth } from './use-window-width.ts';
@@ -28,7 +28,6 @@ const withinLimits = (pixels: number): number =>
 /** @param panelWidth 0 while the panel is closed */
 export function useLibrary(panelWidth: number, hasWorkbench: boolean) {
   const width = useWindowWidth();
-  const { places } = useDocument();
   const [isWanted, setWanted] = useState(() => {
     const chosen = browserStorage.getItem(STORAGE_KEY);
     return chosen === null
@@ -38,14 +37,19 @@ export function useLibrary(panelWidth: number, hasWorkbench: boolean) {
   const [ownWidth, setOwnWidth] = useState(() =>
     withinLimits(Number(browserStorage.getItem(WIDTH_KEY)) || OWN_WIDTH.usual),
   );
-  const lefts = [...places.values()].map(({ x }) => x);
-  const drawn = useDrawing().hasBlocks ? 0 : Math.max(...lefts) - Math.min(...lefts) + NODE_WIDTH;
+  const { drawn, hasCards } = useFromSketch(({ document, drawing }) => {
+    const lefts = [...document.places.values()].map(({ x }) => x);
+    return {
+      drawn: drawing.hasBlocks ? 0 : Math.max(...lefts) - Math.min(...lefts) + NODE_WIDTH,
+      hasCards: lefts.length > 0,
+    };
+  });
   const needed = Math.max(CANVAS_WIDTH_MIN, drawn * ZOOM_MIN);
   const roomBesidePanel = panelWidth > 0 ? width - MARGINS - panelWidth - needed : Infinity;
   const isShort =
     ownWidth > roomBesidePanel ||
     (hasWorkbench && width < BESIDE_WORKBENCH_MIN) ||
-    (width < PHONE_WIDTH && places.size > 0);
+    (width < PHONE_WIDTH && hasCards);
   // Whoever opens it in spite of that keeps it, except where it covers the canvas.
   const [isInsisted, setInsisted] = useState(false);
   const [wasCovering, setCovering] = useState(false);

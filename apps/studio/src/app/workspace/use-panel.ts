@@ -1,6 +1,6 @@
 /** The card whose panel is open, and the panel's width. */
 import { type MouseEvent, useEffect, useState } from 'react';
-import { useDrawing } from '../../author/drawing/use-drawing.ts';
+import { useFromSketch } from '../../author/drawing/use-drawing.ts';
 import { START } from '../../base/blocks/drawing.ts';
 import { panelStore } from '../../base/document/panel-store.ts';
 import { selectionStore, useSelectedNode } from '../../base/document/selection-store.ts';
@@ -16,9 +16,10 @@ const wideIn = (room: number): number => Math.min(640, Math.max(520, Math.round(
 const REST_MIN = 300;
 
 export function usePanel(hasWorkbench: boolean) {
-  const { cardById, ownerOf, hasBlocks } = useDrawing();
   const selected = useSelectedNode() ?? '';
-  const id = selected === START || cardById.has(selected) ? selected : ownerOf.get(selected);
+  const id = useFromSketch(({ drawing: { cardById, ownerOf } }) =>
+    selected === START || cardById.has(selected) ? selected : ownerOf.get(selected),
+  );
   const [isHidden, setHidden] = useState(false);
   useEffect(() => {
     const stops = [
@@ -44,8 +45,9 @@ export function usePanel(hasWorkbench: boolean) {
   }
 
   const room = useWindowWidth();
-  const kind = cardById.get(card ?? '')?.kind;
-  const size = hasBlocks || kind === 'wait' ? 'wide' : 'narrow';
+  const size = useFromSketch((sketch) =>
+    sketch.drawing.hasBlocks || sketch.card(card)?.kind === 'wait' ? 'wide' : 'narrow',
+  );
   const usual = size === 'wide' ? wideIn(room) : NARROW;
   const [chosen, setChosen] = useState<Partial<Record<typeof size, number | undefined>>>({});
   const width = Math.max(WIDTH_MIN, Math.min(chosen[size] ?? usual, room - REST_MIN));

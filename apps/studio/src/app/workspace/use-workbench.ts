@@ -1,7 +1,7 @@
 /** Whether the editor shows the workbench, which then takes the room of the panel. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { useDrawing } from '../../author/drawing/use-drawing.ts';
+import { useFromSketch } from '../../author/drawing/use-drawing.ts';
 import { changeQuery, useAddressQuery } from '../../base/address/use-address-query.ts';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { openWorkbench, useIsWorkbenchOpen } from '../../base/document/workbench-store.ts';
@@ -12,8 +12,7 @@ export function useWorkbench(): boolean {
   const node = useStore(selectionStore, ({ selectedNode, output }) =>
     output === undefined ? selectedNode : undefined,
   );
-  const card = useDrawing().cardById.get(node ?? '');
-  const isFunction = card?.kind === 'function';
+  const isFunction = useFromSketch((sketch) => sketch.card(node)?.kind === 'function');
   const isShown = isOfLibrary || (isOpen && isFunction);
 
   const linked = useAddressQuery()['node'];

@@ -1,8 +1,15 @@
 /**
  * Wires React Flow up: nodes and edges come from the flow model, and edits go to the document.
  */
-import { MiniMap, ReactFlow, type ReactFlowInstance, SelectionMode } from '@xyflow/react';
+import {
+  MiniMap,
+  ReactFlow,
+  type ReactFlowInstance,
+  type ReactFlowProps,
+  SelectionMode,
+} from '@xyflow/react';
 import { type MouseEvent, useCallback, useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { selectionStore, selectNode } from '../../base/document/selection-store.ts';
 import { useTheme } from '../../base/design/theme.ts';
 import { CanvasControls } from './CanvasControls.tsx';
@@ -24,7 +31,9 @@ import { useInteraction } from './interaction-store.ts';
 import { usePaneClick } from './interactions/use-pane-click.ts';
 import { CardView } from './cards/CardView.tsx';
 import { StartView } from './cards/StartView.tsx';
+import { draggedStore } from './scene-store.ts';
 import { useCanvasFlow } from './use-canvas-flow.ts';
+import { type FlowElements, useDraggedElements } from './use-flow-elements.ts';
 import { useNoPageZoom } from '../../base/ui/use-no-page-zoom.ts';
 import { useRenamedSelection } from '../../base/document/use-renamed-selection.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
@@ -57,6 +66,20 @@ const ariaLabels = { 'minimap.ariaLabel': 'Overview of the DAG' };
 const proOptions = { hideAttribution: true };
 const minimapColor = () => 'var(--edge)';
 
+type FlowProps = ReactFlowProps<FlowNode, FlowEdge> & { readonly elements: FlowElements };
+
+/** A component of its own, so that a drag renders nothing else of the canvas. */
+function DraggedFlow({ elements, ...props }: FlowProps) {
+  const isDragging = useStore(draggedStore, ({ size }) => size > 0);
+  return (
+    <ReactFlow<FlowNode, FlowEdge>
+      {...props}
+      {...useDraggedElements(elements)}
+      data-dragging={isDragging || undefined}
+    />
+  );
+}
+
 export function Canvas() {
   const backend = useBackend();
   const tools = useTools();
@@ -73,12 +96,13 @@ export function Canvas() {
   const announcement = useInteraction((state) => state.announcement);
   const { notes } = useDocument();
   const isEmpty =
-    flow.nodes.length + (notes?.length ?? 0) === 1 && !flow.scene.input.start.hasExamples;
+    flow.elements.nodes.length + (notes?.length ?? 0) === 1 && !flow.scene.input.start.hasExamples;
   const start = useStartViewport(region, flow.scene);
   const detail = useDetail(region, start);
   // A fitted or distant view is an overview itself, and the map would cover its nodes.
   const isFitted = useIsFitted();
-  const hasMinimap = flow.nodes.length >= MINIMAP_NODES_MIN && !isFitted && !isBlock(detail.level);
+  const hasMinimap =
+    flow.elements.nodes.length >= MINIMAP_NODES_MIN && !isFitted && !isBlock(detail.level);
   useSteadyView(region, flow.scene, instance !== undefined);
   useNoPageZoom(region);
   useRenamedSelection();
@@ -93,9 +117,8 @@ export function Canvas() {
       tabIndex={-1}
     >
       {start === undefined ? null : (
-        <ReactFlow<FlowNode, FlowEdge>
-          nodes={flow.nodes}
-          edges={flow.edges}
+        <DraggedFlow
+          elements={flow.elements}
           nodeTypes={nodeTypes}
           edgeTypes={edgeTypes}
           onInit={setInstance}
@@ -153,7 +176,7 @@ export function Canvas() {
           <CanvasControls />
           {tools && <tools.CanvasTools region={region} />}
           <CanvasNote />
-        </ReactFlow>
+        </DraggedFlow>
       )}
       {isEmpty ? <EmptyCanvas /> : null}
       {tools && <tools.CanvasOverlays region={region} />}

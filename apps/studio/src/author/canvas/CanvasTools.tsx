@@ -1,5 +1,5 @@
 /** The keys, hints and lists for editing. The first picture does without them, so they load later. */
-import { type RefObject } from 'react';
+import { memo, type RefObject } from 'react';
 import { CanvasKeys } from './CanvasKeys.tsx';
 import { useInteraction } from './interaction-store.ts';
 import { ConnectionHint } from './interactions/ConnectionHint.tsx';
@@ -22,7 +22,7 @@ interface ToolsProps {
 }
 
 /** The tools inside React Flow's element. */
-export function CanvasTools({ region }: ToolsProps) {
+export const CanvasTools = memo(function CanvasTools({ region }: ToolsProps) {
   useSwipeToPan(region);
   useAutomaticLayout();
   return (
@@ -34,10 +34,10 @@ export function CanvasTools({ region }: ToolsProps) {
       <QuickAdd />
     </>
   );
-}
+});
 
 /** The tools above it, which also cover the hint of an empty canvas. */
-export function CanvasOverlays({ region }: ToolsProps) {
+export const CanvasOverlays = memo(function CanvasOverlays({ region }: ToolsProps) {
   const menu = useInteraction(({ interaction }) =>
     interaction.kind === 'menu' ? interaction : undefined,
   );
@@ -48,4 +48,4 @@ export function CanvasOverlays({ region }: ToolsProps) {
       <LibraryDrop region={region} />
     </>
   );
-}
+});

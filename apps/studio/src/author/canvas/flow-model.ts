@@ -3,21 +3,31 @@ import { calleeOf, type DagNode } from '@stormglass/core';
 import { type Edge, type Node, Position } from '@xyflow/react';
 import { type Card, type Line, START } from '../../base/blocks/drawing.ts';
 import { endText } from '../../base/blocks/outcomes.ts';
-import { partsText } from '../../base/blocks/parts.ts';
+import { type Part, partsText } from '../../base/blocks/parts.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import { edgeKey } from '../../base/document/document.ts';
 import { isUnfilled } from '../../base/document/port-chips.ts';
 import type { Mark } from '../paths/mark.ts';
 import type { Problem } from '../problems/find-problems.ts';
 import { portPartsOf } from './measure/card-words.ts';
-import type { CardGeometry } from './measure/card-geometry.ts';
+import type { CardGeometry, PortGeometry } from './measure/card-geometry.ts';
 import type { FlowProblems } from './flow-problems.ts';
 import type { Route } from '../../base/graph/route-path.ts';
 import { labelOf, nameOf } from './links.ts';
-import type { Placed, Scene, SceneWire } from './scene.ts';
+import { type Placed, portOfLine, type Scene, type SceneWire } from './scene.ts';
+
+export interface PortData extends PortGeometry {
+  /** The last line into it. */
+  readonly line: Line | undefined;
+  /** The chips of its edges, or its fixed value. */
+  readonly gets: readonly Part[];
+  /** It has lost its value. */
+  readonly isLost: boolean;
+}
 
 export interface CardData extends Record<string, unknown> {
   readonly placed: Placed;
+  readonly ports: readonly PortData[];
   /** The first open warning of the card, or else of an earlier one that concerns it too. */
   readonly warning: Problem | undefined;
   /** Why it is amber. That is known without a run. */
@@ -55,22 +65,29 @@ function calleeProblemOf(node: DagNode, { ports }: CardGeometry, scene: Scene, f
   return findings.ofCallees.get(calleeKey(node));
 }
 
-function describe({ input: { sketch } }: Scene, card: Card, geometry: CardGeometry): string[] {
+/** @param into the lines that lead to the card */
+function describe(
+  { input: { sketch } }: Scene,
+  card: Card,
+  geometry: CardGeometry,
+  into: readonly Line[],
+  ports: readonly PortData[],
+): string[] {
   const { id, node, outcomes, box, isReached } = card;
   const callee =
     node.wait === undefined
       ? `${node.dag === undefined ? 'function' : 'DAG'} ${calleeOf(node)}`
       : 'a wait';
   const named = id === node.function ? id : `${id}, ${callee}`;
-  const before = sketch.drawing.lines
-    .filter(({ to, port }) => to === id && port === undefined)
+  const before = into
+    .filter(({ port }) => port === undefined)
     .map(({ from, output }) =>
       [labelOf(sketch, { ...output, node: from }), nameOf(from)].filter(Boolean).join(' of '),
     );
-  const ports = geometry.ports.map((port) => {
+  const portTexts = ports.map((port) => {
     const from = port.edges.map((edge) => edge.from).join(' or ');
-    const open = isUnfilled(sketch.document, node.id, port.name) ? 'is missing' : 'from the caller';
-    const given = port.isOpen ? open : `is ${partsText(portPartsOf(sketch, card, port))}`;
+    const open = port.isLost ? 'is missing' : 'from the caller';
+    const given = port.isOpen ? open : `is ${partsText(port.gets)}`;
     return `${node.each === port.name ? 'each ' : ''}${port.name} ${from === '' ? given : `from ${from}`}`;
   });
   return [
@@ -78,7 +95,7 @@ function describe({ input: { sketch } }: Scene, card: Card, geometry: CardGeomet
     box === undefined ? '' : `In ${box}`,
     before.length === 0 ? '' : `After ${before.join(', ')}`,
     isReached ? '' : 'No line leads to it, so it does not run',
-    ...ports,
+    ...portTexts,
     ...outcomes.map(
       (outcome) =>
         outcome.label && [`Outcome ${outcome.label}`, endText(outcome)].filter(Boolean).join(', '),
@@ -93,8 +110,20 @@ export const warningTitleOf = ({ mark, headline }: Problem): string =>
 
 export function cardDataOf(scene: Scene, findings: Findings): ReadonlyMap<string, CardData> {
   const warnings = findings.flow?.warnings ?? [];
+  const { sketch } = scene.input;
+  const arriving = Map.groupBy(sketch.drawing.lines, ({ to }) => to);
   const dataOf = (placed: Placed): CardData => {
     const { id, card, geometry } = placed;
+    const into = arriving.get(id) ?? [];
+    const ports =
+      card && geometry
+        ? geometry.ports.map((port) => ({
+            ...port,
+            line: into.findLast((line) => portOfLine(line) === port.name),
+            gets: portPartsOf(sketch, card, port),
+            isLost: isUnfilled(sketch.document, card.node.id, port.name),
+          }))
+        : [];
     const warning =
       warnings.find((open) => open.card === id) ??
       warnings.find(({ mark }) => mark?.behind?.includes(id));
@@ -105,10 +134,10 @@ export function cardDataOf(scene: Scene, findings: Findings): ReadonlyMap<string
         (calleeProblemOf(card.node, geometry, scene, findings) ?? findings.flow?.nodes.get(id)));
     const own =
       card && geometry
-        ? describe(scene, card, geometry)
+        ? describe(scene, card, geometry, into, ports)
         : ['Start', ...scene.input.start.titles.map(({ parts }) => partsText(parts))];
     const texts = [...own, problem, warning && `Marked: ${warningTitleOf(warning)}`];
-    return { placed, warning, problem, label: texts.filter(Boolean).join('. ') };
+    return { placed, ports, warning, problem, label: texts.filter(Boolean).join('. ') };
   };
   return new Map(scene.cards.map((placed) => [placed.id, dataOf(placed)]));
 }

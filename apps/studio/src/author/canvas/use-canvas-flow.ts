@@ -160,7 +160,7 @@ export function useCanvasFlow() {
   useLayoutEffect(() => sceneStore.setState({ scene, routes }), [scene, routes]);
   useLayoutEffect(() => resetStores, []);
 
-  const { nodes, edges } = useFlowElements({ scene, data, routes, problems: findings.flow });
+  const elements = useFlowElements({ scene, data, routes, problems: findings.flow });
   const onDragStop = () => endDrag(backend);
-  return { scene, nodes, edges, missing, onNodesChange, onEdgesChange, onDrag, onDragStop };
+  return { scene, elements, missing, onNodesChange, onEdgesChange, onDrag, onDragStop };
 }

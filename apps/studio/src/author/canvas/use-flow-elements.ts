@@ -41,7 +41,7 @@ const byId = <T extends { readonly id: string }>(all: readonly T[]): ReadonlyMap
   new Map(all.map((one) => [one.id, one]));
 
 export function useFlowElements({ scene, data, routes, problems }: Drawn) {
-  const [selection, dragged] = [useStore(selectionStore), useStore(draggedStore)];
+  const selection = useStore(selectionStore);
   const [keepNodes, keepEdges] = [useUnchangedKeeper<FlowNode>(), useUnchangedKeeper<FlowEdge>()];
   const nodes = useMemo(() => {
     const tabStop = (scene.byId.get(selection.selectedNode ?? '') ?? scene.cards[1])?.id ?? START;
@@ -59,6 +59,14 @@ export function useFlowElements({ scene, data, routes, problems }: Drawn) {
     );
     return [...keepEdges(byId(all)).values()];
   }, [keepEdges, scene, routes, problems, selection.edges]);
+  return { nodes, edges, scene, routes, problems };
+}
+
+export type FlowElements = ReturnType<typeof useFlowElements>;
+
+/** With the dragged cards and their lines at the pointer. The component is rendered at each of its moves. */
+export function useDraggedElements({ nodes, edges, scene, routes, problems }: FlowElements) {
+  const dragged = useStore(draggedStore);
   return useMemo(() => {
     if (dragged.size === 0) return { nodes, edges };
     const shown = withDragged(scene, dragged);

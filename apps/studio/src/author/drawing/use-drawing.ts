@@ -1,6 +1,5 @@
 /** The drawing of the open document. */
 import { useCallback, useRef, useSyncExternalStore } from 'react';
-import { shallow } from 'zustand/shallow';
 import { type Backend, useBackend } from '../../base/backend/backend.ts';
 import type { Drawing } from '../../base/blocks/drawing.ts';
 import type { Program } from '../../base/blocks/program.ts';
@@ -14,10 +13,7 @@ import { unlessChanged } from '../../base/ui/unchanged.ts';
 import { Sketch } from './sketch.ts';
 
 /** By document, since each key of a typed text begins with the document from before that text. */
-const sketches = new WeakMap<
-  DagDocument,
-  { readonly key: readonly unknown[]; readonly sketch: Sketch }
->();
+const sketches = new WeakMap<DagDocument, Sketch>();
 
 /** Every part of the editor asks after each edit, and gets the same object. */
 function sketchOf(
@@ -25,22 +21,15 @@ function sketchOf(
   callees: Callees | undefined,
   functions: NonNullable<Program['functions']>,
 ): Sketch {
-  const key = [callees, ...functions.flatMap(({ name, source }) => [name, source])];
   const known = sketches.get(document);
-  if (known !== undefined && shallow(known.key, key)) return known.sketch;
+  if (known?.program.functions === functions && known.callees === callees) return known;
   const sketch = new Sketch(document, callees, functions);
-  sketches.set(document, { key, sketch });
+  sketches.set(document, sketch);
   return sketch;
 }
 
-const sourcesByState = new WeakMap<object, ReturnType<typeof blockSourcesOf>>();
-
-export function getSketch(backend: Backend, document = getDocument()): Sketch {
-  const state = functionStoreOf(backend).getState();
-  const sources = sourcesByState.get(state) ?? blockSourcesOf(state);
-  sourcesByState.set(state, sources);
-  return sketchOf(document, getCallees(backend), sources);
-}
+export const getSketch = (backend: Backend, document = getDocument()): Sketch =>
+  sketchOf(document, getCallees(backend), blockSourcesOf(functionStoreOf(backend).getState()));
 
 export const useSketch = (): Sketch => sketchOf(useDocument(), useCallees(), useBlockSources());
 

@@ -4,7 +4,7 @@
 import type { FunctionDetail } from '@stormglass/contract';
 import { type FunctionName, MAIN_SPACE } from '@stormglass/core';
 import { Check } from 'lucide-react';
-import { lazy, useEffect, useMemo, useState } from 'react';
+import { lazy, memo, useEffect, useMemo, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useAuth } from '../../base/backend/use-rights.ts';
 import { Button } from '../../base/ui/Button.tsx';
@@ -100,7 +100,7 @@ function PublishedWarnings({ saved }: Pick<FunctionEditorProps, 'saved'>) {
   );
 }
 
-function SaveState({ name }: { readonly name: FunctionName }) {
+const SaveState = memo(function SaveState({ name }: { readonly name: FunctionName }) {
   const backend = useBackend();
   const isDirty = useFunctions((state) => state.drafts.has(name));
   const version = useFunctions((state) => state.details.get(name)?.version);
@@ -137,9 +137,10 @@ function SaveState({ name }: { readonly name: FunctionName }) {
         {isDirty ? null : <Check size={14} aria-hidden />}
         {isDirty ? 'Publish…' : published}
       </Button>
+      <FunctionMenu name={name} />
     </>
   );
-}
+});
 
 export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProps) {
   const backend = useBackend();
@@ -167,7 +168,6 @@ export function FunctionEditor({ saved, thrown, ...context }: FunctionEditorProp
         />
         <FunctionChips saved={saved} code={source} />
         <SaveState name={name} />
-        <FunctionMenu name={name} />
       </div>
       <NewerCode name={name} />
       <RepairExample repair={repair} isPython={source.language === 'python'} />

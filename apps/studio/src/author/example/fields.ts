@@ -74,6 +74,16 @@ function wholeOf(
   return played === undefined ? UNKNOWN : played.result;
 }
 
+const startTexts = new Map<string, string>();
+
+/** A time in a zone is slow to format, and each panel lists the same few after every key. */
+function startTextOf(chip: Parameters<typeof startOf>[0], startedAtMs: number): string {
+  const key = JSON.stringify([chip, startedAtMs]);
+  const text = startTexts.get(key) ?? startOf(chip, startedAtMs);
+  startTexts.set(key, text);
+  return text;
+}
+
 /**
  * The value of a chip's field in the example, before *or else* and *as a number*.
  * @param card the card that has the chip, by which `$item` finds its box
@@ -81,7 +91,7 @@ function wholeOf(
 export function valueOfChip(sketch: Sketch, preview: Preview, chip: Chip, card?: string): unknown {
   if ('$secret' in chip) return secretMark(chip.$secret);
   if ('$link' in chip) return LINK;
-  if ('$run' in chip) return chip.$run === 'key' ? RUN_KEY : startOf(chip, preview.startedAtMs);
+  if ('$run' in chip) return chip.$run === 'key' ? RUN_KEY : startTextOf(chip, preview.startedAtMs);
   if (!isFieldChip(chip)) return UNKNOWN;
   const origin = originOf(chip);
   return memberAt(wholeOf(sketch, preview, origin, sketch.card(card)?.box ?? card), origin.names);

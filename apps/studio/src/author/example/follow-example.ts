@@ -4,6 +4,8 @@ import { type CapsuleKind, KEY_PAGE_SIZE_MAX, parseJsonText } from '@stormglass/
 import { findKey } from '../../base/backend/find-key.ts';
 import { type Backend, nowOf } from '../../base/backend/backend.ts';
 import { type RunState, runStoreOf } from '../../base/backend/run-store.ts';
+import { blockSourcesOf } from '../../base/blocks/use-block-functions.ts';
+import { onCallees } from '../../base/document/callee-store.ts';
 import { applyGesture } from '../../base/document/command.ts';
 import { documentStore } from '../../base/document/document-store.ts';
 import { followingOf } from '../../base/document/following.ts';
@@ -15,6 +17,7 @@ import { isRecord } from '../../base/document/stored-document.ts';
 import { runOfNode } from '../../base/document/use-node-run.ts';
 import { argumentFieldsOf, readArguments } from '../../base/run/form/invocation-form.ts';
 import { beginWork } from '../../base/ui/busy.ts';
+import { oncePerObject } from '../../base/ui/once-per-object.ts';
 import { formCommands } from '../drawing/form-edits.ts';
 import { Sketch } from '../drawing/sketch.ts';
 import { getSketch } from '../drawing/use-drawing.ts';
@@ -74,10 +77,11 @@ function knownResults(
   };
 }
 
-const textOf = (card: CardPreview | undefined): string | undefined =>
+const textOf = oncePerObject((card: CardPreview): string =>
   JSON.stringify(card, (_, value: unknown) =>
     value instanceof Map || value instanceof Set ? [...value] : value,
-  );
+  ),
+);
 
 /** A card whose preview has not changed keeps its object, so that it is not drawn again. */
 function show(next: Preview): void {
@@ -180,13 +184,14 @@ export function followExample(backend: Backend): () => void {
 
   const again = () => void play();
   const ends = [
-    ...[
-      documentStore,
-      runFormStore,
-      choiceStore,
-      functionStoreOf(backend),
-      triedStoreOf(backend),
-    ].map((store) => store.subscribe(again)),
+    ...[documentStore, runFormStore, choiceStore, triedStoreOf(backend)].map((store) =>
+      store.subscribe(again),
+    ),
+    // Of a function, the example knows only the ports, and whether it is a block's.
+    onCallees(backend, again),
+    functionStoreOf(backend).subscribe((now, before) => {
+      if (blockSourcesOf(now) !== blockSourcesOf(before)) again();
+    }),
     runStoreOf(backend).state.subscribe(({ outcome }, before) => {
       if (outcome === before.outcome) return;
       // The run may have written them.

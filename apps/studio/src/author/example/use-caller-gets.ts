@@ -1,10 +1,12 @@
 /** The status with which an endpoint will answer the current example. */
 import type { HttpTrigger } from '@stormglass/contract';
 import { isErrorEdge, sinksOf } from '@stormglass/core';
+import { useShallow } from 'zustand/shallow';
 import { START } from '../../base/blocks/drawing.ts';
-import { useDocument } from '../../base/document/document-store.ts';
-import { useDrawing } from '../drawing/use-drawing.ts';
-import { usePreview } from './example-store.ts';
+import type { Preview } from '../../base/blocks/preview.ts';
+import type { Sketch } from '../drawing/sketch.ts';
+import { useSketch } from '../drawing/use-drawing.ts';
+import { usePlayed } from './example-store.ts';
 
 export interface CallerGets {
   /** Absent if that depends on code, or on a value that the example does not know. */
@@ -13,10 +15,11 @@ export interface CallerGets {
   readonly reason: string;
 }
 
-export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
-  const { cards } = useDrawing();
-  const preview = usePreview();
-  const document = useDocument();
+function callerGetsOf(
+  { document, drawing: { cards } }: Sketch,
+  preview: Preview,
+  http: HttpTrigger | undefined,
+): CallerGets {
   const { respondWith } = document;
   const on = (way: 'runs' | 'maybe') =>
     cards.filter(({ id }) => preview.cards.get(id)?.way === way);
@@ -56,4 +59,9 @@ export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
     status: responder.form?.block === 'respond' ? responder.form.status : undefined,
     reason: '',
   };
+}
+
+export function useCallerGets(http: HttpTrigger | undefined): CallerGets {
+  const sketch = useSketch();
+  return usePlayed(useShallow((preview) => callerGetsOf(sketch, preview, http)));
 }

@@ -3,14 +3,15 @@ import type { FunctionSummary } from '@stormglass/contract';
 import { PanelLeftClose, Search } from 'lucide-react';
 import { Fragment, useState } from 'react';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/shallow';
 import { useBackend } from '../../base/backend/backend.ts';
-import { useDocument } from '../../base/document/document-store.ts';
 import { loadFunctions, useFunctions } from '../../base/document/function-store.ts';
 import { selectionStore } from '../../base/document/selection-store.ts';
 import { countText } from '../../base/text/format-amount.ts';
 import { Button, IconButton } from '../../base/ui/Button.tsx';
 import { LongList } from '../../base/ui/LongList.tsx';
 import { Notice } from '../../base/ui/Notice.tsx';
+import { useFromSketch } from '../drawing/use-drawing.ts';
 import { matchBlocks, NEW_FUNCTION } from './blocks.ts';
 import { pickEntry } from './library-store.ts';
 import { BlockItem, FunctionItem } from './LibraryItem.tsx';
@@ -32,10 +33,10 @@ const listOf = (items: readonly FunctionSummary[], label: string) => (
 function FunctionList({ text }: { readonly text: string }) {
   const backend = useBackend();
   const functions = useListedFunctions();
-  const drafts = useFunctions((state) => state.drafts);
+  const drafted = useFunctions(useShallow(({ drafts }) => [...drafts.keys()]));
   const problem = useFunctions((state) => state.listProblem);
   const open = useStore(selectionStore, ({ openFunction }) => openFunction);
-  const { nodes } = useDocument();
+  const used = useFromSketch(({ document }) => document.nodes.map((node) => node.function));
   const [isUnfolded, setUnfolded] = useState(false);
   if (functions === undefined) {
     if (problem === undefined) return <p className={styles['quiet']}>Loading…</p>;
@@ -58,11 +59,7 @@ function FunctionList({ text }: { readonly text: string }) {
     );
   if (text.trim() !== '') return listOf(found, 'Functions');
   // No row may move under the pointer while the whole list is in use.
-  const wanted = [
-    ...(isUnfolded ? [] : [open]),
-    ...drafts.keys(),
-    ...nodes.map((node) => node.function),
-  ];
+  const wanted = [...(isUnfolded ? [] : [open]), ...drafted, ...used];
   const { shown, folded } = foldFunctions(found, wanted);
   return (
     <>

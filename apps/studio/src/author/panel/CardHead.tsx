@@ -1,6 +1,6 @@
 /** The head of a card's panel in the editor: its kind and name, *Code*, and its menu. */
 import { Ellipsis, Workflow } from 'lucide-react';
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import type { Card } from '../../base/blocks/drawing.ts';
 import { selectNode } from '../../base/document/selection-store.ts';
@@ -61,6 +61,29 @@ function NameField({ id, onEnd }: { readonly id: string; readonly onEnd: () => v
   );
 }
 
+interface CardMenuProps {
+  readonly id: string;
+  readonly onRenaming: (isRenaming: boolean) => void;
+}
+
+const CardMenu = memo(({ id, onRenaming }: CardMenuProps) => (
+  <Menu
+    label={`Node ${id}`}
+    items={MENU}
+    onChoose={(command) => {
+      // With an outcome open, the canvas's commands would be about that.
+      selectNode(id);
+      // The menu gives the focus back to its button first.
+      if (command === 'rename') setTimeout(() => onRenaming(true), 50);
+      else offeredCommands().get(command)?.();
+    }}
+  >
+    <IconButton label="Menu" data-testid="panel-menu">
+      <Ellipsis size={16} aria-hidden />
+    </IconButton>
+  </Menu>
+));
+
 interface CardHeadProps {
   readonly card: Card;
   /** Whether the panel shows a block's source in place of its form. */
@@ -102,21 +125,7 @@ export function CardHead({ card, isCodeShown, onToggleCode }: CardHeadProps) {
         </Button>
       )}
       {!isCode && kind !== 'wait' && <CodeButton isOn={isCodeShown} onPress={onToggleCode} />}
-      <Menu
-        label={`Node ${id}`}
-        items={MENU}
-        onChoose={(command) => {
-          // With an outcome open, the canvas's commands would be about that.
-          selectNode(id);
-          // The menu gives the focus back to its button first.
-          if (command === 'rename') setTimeout(() => setRenaming(true), 50);
-          else offeredCommands().get(command)?.();
-        }}
-      >
-        <IconButton label="Menu" data-testid="panel-menu">
-          <Ellipsis size={16} aria-hidden />
-        </IconButton>
-      </Menu>
+      <CardMenu id={id} onRenaming={setRenaming} />
     </PanelHead>
   );
 }

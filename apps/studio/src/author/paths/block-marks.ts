@@ -9,6 +9,7 @@ import {
   type StoredForm,
   storedFormOf,
 } from '../../base/document/forms.ts';
+import { oncePerObject } from '../../base/ui/once-per-object.ts';
 import { dropsPuts, failsAfterPuts, type Rollbacks } from '../triggers/rollbacks.ts';
 import type { Mark } from './mark.ts';
 import type { PathAnalysis } from './path-analysis.ts';
@@ -16,8 +17,13 @@ import { definitionOf } from '../../base/blocks/kinds/table.ts';
 
 const formOf = (paths: PathAnalysis, node: NodeId) => storedFormOf(paths.node(node));
 
-const waitsOf = ({ document }: PathAnalysis): NodeId[] =>
-  document.nodes.flatMap(({ id, wait }) => (wait === undefined ? [] : id));
+const waitsOf = oncePerObject(({ document }: PathAnalysis): readonly NodeId[] =>
+  document.nodes.flatMap(({ id, wait }) => (wait === undefined ? [] : id)),
+);
+
+const respondersOf = oncePerObject(({ document }: PathAnalysis) =>
+  document.nodes.filter((node) => storedFormOf(node)?.block === 'respond'),
+);
 
 /** The caller of an endpoint is answered at the first wait. */
 export function lateResponseMarks(paths: PathAnalysis, node: NodeId): Mark[] {
@@ -46,7 +52,7 @@ export function droppedMarks(paths: PathAnalysis, node: NodeId, rollbacks: Rollb
     return [];
   const { possible, formulas } = paths;
   const isAtOnce = formulas.not(formulas.any(waitsOf(paths).map((wait) => possible.runs(wait))));
-  return paths.document.nodes.flatMap(({ id }): Mark | [] => {
+  return respondersOf(paths).flatMap(({ id }): Mark | [] => {
     const response = formOf(paths, id);
     if (response?.block !== 'respond' || !dropsPuts(rollbacks, response.status)) return [];
     if (!paths.can(isAtOnce, possible.runs(node), possible.runs(id))) return [];

@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { useBackend } from '../../base/backend/backend.ts';
 import { useRequest } from '../../base/backend/queries.ts';
 import { deferredModule } from '../../base/ui/deferred-module.ts';
-import { useDrawing } from '../drawing/use-drawing.ts';
+import { useFromSketch } from '../drawing/use-drawing.ts';
 import { useDrawnTriggers } from '../triggers/use-drawn-triggers.ts';
 import { useRollbacks } from '../triggers/use-rollbacks.ts';
 import type { ProblemContext } from './context.ts';
@@ -14,8 +14,10 @@ const useOutsideWarnings = deferredModule(() => import('./outside-warnings.ts'))
 
 export function useProblemContext(): ProblemContext {
   const [backend, rollbacks, { drawn }] = [useBackend(), useRollbacks(), useDrawnTriggers()];
-  const { hasBlocks, cardById } = useDrawing();
-  const resumes = [...cardById.values()].some(({ kind }) => kind === 'resume');
+  const { hasBlocks, resumes } = useFromSketch(({ drawing }) => ({
+    hasBlocks: drawing.hasBlocks,
+    resumes: drawing.cardById.values().some(({ kind }) => kind === 'resume'),
+  }));
   const { value: dags = [] } = useRequest(
     ['DAGs to resume', resumes],
     async (): Promise<ApiResult<readonly DagDetail[]>> =>

@@ -72,12 +72,15 @@ export function openPortsOf(
     }));
     return ports && { parameters: ports };
   }, dagOf);
-  const nodes = new Map(graph.nodes.map((node) => [node.id, node]));
+  const nodes = new Map(
+    graph.nodes.map((node) => {
+      const declared = signatureOf(node)?.parameters.map(({ name }) => name) ?? [];
+      return [node.id, { node, offered: offeredPorts(declared) }];
+    }),
+  );
   return openPorts(graph, signatureOf).flatMap(({ node: id, name, required }) => {
-    const node = nodes.get(id);
-    const declared =
-      (node && signatureOf(node))?.parameters.map((parameter) => parameter.name) ?? [];
-    const row = offeredPorts(declared).indexOf(name);
+    const { node, offered = [] } = nodes.get(id) ?? {};
+    const row = offered.indexOf(name);
     if (row === -1 || (name === FORM_PORT && checksRequest(node))) return [];
     const isEvent =
       row === 0 && node?.function !== undefined && takesEvent(functionOf(node.function));

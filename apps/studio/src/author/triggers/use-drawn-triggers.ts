@@ -1,6 +1,6 @@
 /** The open DAG's triggers as its canvas shows them: the published ones, with the draft's changes. */
 import { type TriggerDetail, triggerDetail } from '@stormglass/contract';
-import { useDocument, useOpenDocument } from '../../base/document/document-store.ts';
+import { documentOf, useOpenDocument } from '../../base/document/document-store.ts';
 import { useTriggers } from './use-triggers.ts';
 
 export interface DrawnTrigger {
@@ -11,7 +11,7 @@ export interface DrawnTrigger {
 
 export function useDrawnTriggers() {
   const dag = useOpenDocument(({ name }) => name);
-  const { triggers: changes = [] } = useDocument();
+  const changes = useOpenDocument((open) => documentOf(open).triggers) ?? [];
   const { all = [], shown = [] } = useTriggers({ kind: 'dag', name: dag });
   const names = new Set([...shown, ...changes].map(({ name }) => name));
   const drawn = [...names].flatMap((name): DrawnTrigger | [] => {

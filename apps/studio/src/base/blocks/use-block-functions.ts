@@ -10,18 +10,25 @@ import {
   useFunctions,
 } from '../document/function-store.ts';
 import { hasBlockName } from '../document/block-functions.ts';
+import { oncePerObject } from '../ui/once-per-object.ts';
+import { unlessChanged } from '../ui/unchanged.ts';
 
-/** The known sources of the functions that have a block's name, drafts first. */
-export const blockSourcesOf = ({ drafts, details }: Pick<FunctionState, 'drafts' | 'details'>) =>
-  [...new Map([...details, ...drafts])].flatMap(([name, { source }]) =>
+type BlockSources = readonly { readonly name: FunctionName; readonly source: string }[];
+
+let lastSources: BlockSources | undefined;
+
+/**
+ * The known sources of the functions that have a block's name, drafts first. It is the same list while
+ * somebody types the code of any other function.
+ */
+export const blockSourcesOf = oncePerObject(({ drafts, details }: FunctionState): BlockSources => {
+  const sources = [...new Map([...details, ...drafts])].flatMap(([name, { source }]) =>
     hasBlockName(name) ? { name, source } : [],
   );
+  return (lastSources = unlessChanged(lastSources, sources));
+});
 
-export function useBlockSources(): ReturnType<typeof blockSourcesOf> {
-  const drafts = useFunctions((state) => state.drafts);
-  const details = useFunctions((state) => state.details);
-  return useMemo(() => blockSourcesOf({ drafts, details }), [drafts, details]);
-}
+export const useBlockSources = (): BlockSources => useFunctions(blockSourcesOf);
 
 function useSourcesOf(functions: Iterable<string>): void {
   const backend = useBackend();
@@ -51,10 +58,7 @@ export function useOwnFunctions<Listed extends { readonly name: string }>(
 }
 
 /** Until its source has loaded, a function with a block's name counts as the block's. */
-export function isBlockFunction(
-  name: FunctionName,
-  sources: ReturnType<typeof blockSourcesOf>,
-): boolean {
+export function isBlockFunction(name: FunctionName, sources: BlockSources): boolean {
   const source = sources.find((candidate) => candidate.name === name)?.source;
   return hasBlockName(name) && (source === undefined || blockOfSource(source) !== undefined);
 }

@@ -22,6 +22,7 @@ import {
   sourcesOf,
 } from '@stormglass/core';
 import { edgesToSave, outputId, type WithOutputs } from './outputs.ts';
+import { oncePerObject } from '../ui/once-per-object.ts';
 
 export interface TriggerChange {
   readonly name: string;
@@ -104,7 +105,7 @@ export function calleeFieldOf(node: DagNode) {
 }
 
 /** A node with only the fields that are set, in one order, so that equal nodes have equal texts. */
-export function nodeBody(node: DagNode): DagNode {
+export const nodeBody = oncePerObject((node: DagNode): DagNode => {
   const { timeoutMs, retry, each, eachKey, concurrency, continueOnError, repeat, shield } = node;
   return withoutUndefined({
     id: node.id,
@@ -128,7 +129,7 @@ export function nodeBody(node: DagNode): DagNode {
       }),
     shield,
   });
-}
+});
 
 /** Copies the fields, since deleting some would make the object slow. */
 function withoutUndefined<T extends object>(fields: T): T {
@@ -138,12 +139,14 @@ function withoutUndefined<T extends object>(fields: T): T {
   return defined as T;
 }
 
+const edgeBody = oncePerObject(({ from, to, parameter, when, value, required }: DagEdge) =>
+  withoutUndefined({ from, to, parameter, when, value, required }),
+);
+
 export function toDagBody(document: DagDocument): DagBody {
   return {
     nodes: document.nodes.map(nodeBody),
-    edges: edgesToSave(document).map(({ from, to, parameter, when, value, required }) =>
-      withoutUndefined({ from, to, parameter, when, value, required }),
-    ),
+    edges: edgesToSave(document).map(edgeBody),
     layout: Object.fromEntries([
       ...document.places,
       ...(document.notes ?? []).flatMap(noteEntries),
@@ -156,17 +159,11 @@ export function toDagBody(document: DagDocument): DagBody {
 }
 
 /** Many parts of the editor ask after each edit whether there is a draft. */
-const bodyTexts = new WeakMap<DagDocument, string>();
-
-function bodyTextOf(document: DagDocument): string {
-  const known = bodyTexts.get(document);
-  if (known !== undefined) return known;
+const bodyTextOf = oncePerObject((document: DagDocument): string => {
   const { layout, ...rest } = toDagBody({ ...document, consistency: levelOf(document) });
   const places = Object.entries(layout ?? {}).toSorted(([a], [b]) => (a < b ? -1 : 1));
-  const text = JSON.stringify([rest, places]);
-  bodyTexts.set(document, text);
-  return text;
-}
+  return JSON.stringify([rest, places]);
+});
 
 /** Whether saving one would write the same as saving the other. */
 export const sameDocument = (a: DagDocument, b: DagDocument): boolean =>

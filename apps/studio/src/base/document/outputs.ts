@@ -18,7 +18,9 @@ export const RESULT_PORT = 'result:';
 
 /** Has no quotes, because React Flow puts the id of a handle into a selector. */
 export const outputId = (output: Output): string =>
-  RESULT_PORT + new URLSearchParams(outputOf(output)).toString();
+  (output.when ?? output.value) === undefined
+    ? RESULT_PORT
+    : RESULT_PORT + new URLSearchParams(outputOf(output)).toString();
 
 export function outputOfId(id: string): Output {
   const fields = new URLSearchParams(id.slice(RESULT_PORT.length));

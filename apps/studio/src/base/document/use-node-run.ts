@@ -3,9 +3,9 @@
  */
 import type { NodeRun } from '@stormglass/contract';
 import type { DagEdge, NodeId } from '@stormglass/core';
-import { shallow } from 'zustand/shallow';
 import { type RunState, useRun } from '../backend/run-store.ts';
 import { type OutcomeLabel, skipCause } from '../text/skip-cause.ts';
+import { keepingLast } from '../ui/keeping-last.ts';
 import {
   documentOf,
   documentStore,
@@ -40,7 +40,7 @@ function hasEdgesOfRun(
     : !hasUnsavedChanges(open) && open.saved?.version === version;
 }
 
-let last: { readonly key: readonly unknown[]; readonly answer: boolean } | undefined;
+const sharedHasEdges = keepingLast(hasEdgesOfRun);
 
 /** Whether the shown run had the document's edges. Each edge asks, so the last answer is kept. */
 export function useHasEdgesOfRun(): boolean {
@@ -48,12 +48,7 @@ export function useHasEdgesOfRun(): boolean {
     useRun((run) => run.summary?.dagVersion),
     useRun((run) => run.outcome),
   ];
-  return useOpenDocument((open) => {
-    const key = [open.history, open.saved, version, outcome];
-    if (last === undefined || !shallow(last.key, key))
-      last = { key, answer: hasEdgesOfRun(open, version, outcome) };
-    return last.answer;
-  });
+  return useOpenDocument((open) => sharedHasEdges(open, version, outcome));
 }
 
 /**

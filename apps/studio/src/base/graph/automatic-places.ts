@@ -5,6 +5,7 @@
  */
 import type { DagEdge, NodeId } from '@stormglass/core';
 import { type Drawing, START } from '../blocks/drawing.ts';
+import { isSameData } from '../ui/unchanged.ts';
 import { type CardGraph, cardGraphOf, type Places } from './card-graph.ts';
 import { type CardSize, downwardLayout, type Spacing } from './downward-layout.ts';
 import { BOX_EXTRA_WIDTH, BRANCH_WIDTH, GRID, nodeHeight } from './node-geometry.ts';
@@ -76,19 +77,40 @@ export function cutIntoColumns(
 }
 
 /** Returns the places to store for a DAG that runs downward, by card. */
-export const downwardPlacesOf = (graph: CardGraph, rows: Rows): Places =>
+const downwardPlacesOf = (graph: CardGraph, rows: Rows): Places =>
   new Map([...typicalLayoutOf(graph, rows).boxes].map(([id, { x, y }]) => [id, { x, y }]));
 
 export const isPlacedAt = (stored: Places, wanted: Places): boolean =>
   [...stored].every(([id, { x, y }]) => wanted.get(id)?.x === x && wanted.get(id)?.y === y);
 
-/** Returns the rows that the stored places stand for, or `undefined` if somebody has moved a card. */
-export function automaticRowsOf(graph: CardGraph, stored: Places): Rows | undefined {
-  const whole = rowsOf(graph);
-  if (isPlacedAt(stored, downwardPlacesOf(graph, whole))) return whole;
-  const cut = cutIntoColumns(graph, whole);
-  return isPlacedAt(stored, downwardPlacesOf(graph, cut)) ? cut : undefined;
+interface AutomaticLayout {
+  readonly rows: Rows;
+  readonly places: Places;
 }
+
+const layoutOf = (graph: CardGraph, rows: Rows): AutomaticLayout => ({
+  rows,
+  places: downwardPlacesOf(graph, rows),
+});
+
+let last:
+  | { readonly graph: CardGraph; readonly whole: AutomaticLayout; cut?: AutomaticLayout }
+  | undefined;
+
+/** In one column, or cut into several. Most edits leave the graph as it is, so the last layouts are kept. */
+export function downwardLayoutOf(graph: CardGraph, isCut: boolean): AutomaticLayout {
+  if (last === undefined || !isSameData(last.graph, graph))
+    last = { graph, whole: layoutOf(graph, rowsOf(graph)) };
+  if (!isCut) return last.whole;
+  return (last.cut ??= layoutOf(graph, cutIntoColumns(graph, last.whole.rows)));
+}
+
+/** Returns the rows that the stored places stand for, or `undefined` if somebody has moved a card. */
+export const automaticRowsOf = (graph: CardGraph, stored: Places): Rows | undefined =>
+  [false, true]
+    .values()
+    .map((isCut) => downwardLayoutOf(graph, isCut))
+    .find(({ places }) => isPlacedAt(stored, places))?.rows;
 
 /**
  * Returns what Dagre lays out for a DAG of functions. Each node has room for its lines and for a run.

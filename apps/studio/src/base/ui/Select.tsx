@@ -2,6 +2,7 @@
  * One of a few choices, each with an optional second line.
  */
 import { Check, ChevronDown } from 'lucide-react';
+import { memo } from 'react';
 import {
   Button,
   Label,
@@ -12,6 +13,8 @@ import {
   SelectValue,
   Text,
 } from 'react-aria-components';
+import { isSameData } from './unchanged.ts';
+import { useLatestCallback } from './use-latest-callback.ts';
 import styles from './Select.module.css';
 
 export interface Choice<T extends string> {
@@ -33,7 +36,7 @@ interface SelectProps<T extends string> {
   readonly 'data-testid'?: string | undefined;
 }
 
-export function Select<T extends string>({
+const DrawnSelect = memo(function DrawnSelect({
   label,
   isLabelHidden = false,
   choices,
@@ -43,16 +46,13 @@ export function Select<T extends string>({
   isDisabled = false,
   size = 'medium',
   'data-testid': testId,
-}: SelectProps<T>) {
+}: SelectProps<string>) {
   return (
     <AriaSelect
       className={styles['select'] ?? ''}
       value={value}
       isDisabled={isDisabled}
-      onChange={(key) => {
-        const choice = choices.find(({ id }) => id === key);
-        if (choice !== undefined) onChange(choice.id);
-      }}
+      onChange={(key) => typeof key === 'string' && onChange(key)}
     >
       <Label className={isLabelHidden ? 'visually-hidden' : (styles['label'] ?? '')}>{label}</Label>
       <Button className={styles['button'] ?? ''} data-size={size} data-testid={testId}>
@@ -78,4 +78,13 @@ export function Select<T extends string>({
       </Popover>
     </AriaSelect>
   );
+}, isSameData);
+
+/** React Aria builds all choices at each render, so that happens only when their content changes. */
+export function Select<T extends string>({ onChange, ...props }: SelectProps<T>) {
+  const choose = useLatestCallback((key: string) => {
+    const choice = props.choices.find(({ id }) => id === key);
+    if (choice !== undefined) onChange(choice.id);
+  });
+  return <DrawnSelect {...props} onChange={choose} />;
 }

@@ -191,12 +191,13 @@ function useIsLit(id: string): boolean {
 function DrawnCard({
   card,
   geometry,
+  ports,
   warning,
   problem,
   isSelected,
-}: PartProps & Pick<CardData, 'warning' | 'problem'> & { readonly isSelected: boolean }) {
+}: PartProps & Pick<CardData, 'ports' | 'warning' | 'problem'> & { readonly isSelected: boolean }) {
   const { id, kind, node, box, isReached } = card;
-  const { width, height, isWide, loop, ports, exits, facts, factsTop, foot } = geometry;
+  const { width, height, isWide, loop, exits, facts, factsTop, foot } = geometry;
   const isMocked = useStore(runFormStore, (forms) =>
     forms.get(documentStore.getState().name)?.mocks.has(mockId(id)),
   );
@@ -279,6 +280,7 @@ export const CardView = memo(
   ({
     data: {
       placed: { card, geometry },
+      ports,
       warning,
       problem,
     },
@@ -289,6 +291,7 @@ export const CardView = memo(
       <DrawnCard
         card={card}
         geometry={geometry}
+        ports={ports}
         warning={warning}
         problem={problem}
         isSelected={selected}

@@ -6,18 +6,15 @@ import { LOOKS } from '../../../base/blocks/looks.ts';
 import { type Part, partsText } from '../../../base/blocks/parts.ts';
 import { isFieldChip } from '../../../base/document/form-values.ts';
 import { openPanel } from '../../../base/document/panel-store.ts';
-import { isUnfilled } from '../../../base/document/port-chips.ts';
 import { setPortField } from '../../edits/actions.ts';
-import { useFromSketch } from '../../drawing/use-drawing.ts';
 import { useCardPreview } from '../../example/example-store.ts';
 import { useFieldDrop } from '../../example/field-drag.ts';
 import { showNote } from '../interaction-store.ts';
 import { startOf, usePressLink } from '../interactions/dragged-link.ts';
-import { portOfLine } from '../scene.ts';
-import { portPartsOf } from '../measure/card-words.ts';
+import type { PortData } from '../flow-model.ts';
 import { CardSentence } from './CardSentence.tsx';
 import { briefValue } from '../../../base/blocks/preview-pieces.ts';
-import { MEASURES, type PortGeometry } from '../measure/card-geometry.ts';
+import { MEASURES } from '../measure/card-geometry.ts';
 import { PickNumber, useIsTargeted, useLinkFit } from './link-state.tsx';
 import styles from './Card.module.css';
 import { usePrint } from './CardTitle.tsx';
@@ -25,7 +22,7 @@ import { NODE_WIDTH } from '../../../base/graph/node-geometry.ts';
 
 interface PortRowProps {
   readonly card: Card;
-  readonly port: PortGeometry;
+  readonly port: PortData;
   readonly width: number;
   readonly isWide: boolean;
   /** The plain result appears in its row. */
@@ -33,7 +30,7 @@ interface PortRowProps {
 }
 
 export function PortRow({ card, port, width, isWide, isShared }: PortRowProps) {
-  const { name, y, edges, isOpen, isOptional, isGone } = port;
+  const { name, y, edges, isOpen, isOptional, isGone, line, gets, isLost } = port;
   const [backend, press] = [useBackend(), usePressLink()];
   const target = { node: card.id, parameter: name };
   const value = useCardPreview(card.id)?.ports.get(name);
@@ -45,13 +42,6 @@ export function PortRow({ card, port, width, isWide, isShared }: PortRowProps) {
     },
   });
   const [fit, isTargeted] = [useLinkFit(target), useIsTargeted(target)];
-  const { line, gets, isLost } = useFromSketch((sketch) => ({
-    line: sketch.drawing.lines.findLast(
-      (candidate) => candidate.to === card.id && portOfLine(candidate) === name,
-    ),
-    gets: portPartsOf(sketch, card, port),
-    isLost: isUnfilled(sketch.document, card.node.id, name),
-  }));
   const { print, far } = usePrint();
   // In characters, beside the name, the word "result" and a chip's icon.
   const letters =

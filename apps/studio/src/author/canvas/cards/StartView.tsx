@@ -91,7 +91,11 @@ const RunSource = ({ trigger }: { readonly trigger: string }) => (
   </p>
 );
 
-function FieldRow({ field: { name, value, chip } }: { readonly field: StartField }) {
+const FieldRow = memo(function FieldRow({
+  field: { name, value, chip },
+}: {
+  readonly field: StartField;
+}) {
   return (
     <button
       type="button"
@@ -117,7 +121,7 @@ function FieldRow({ field: { name, value, chip } }: { readonly field: StartField
       </code>
     </button>
   );
-}
+});
 
 export const StartView = memo(({ data: { placed }, selected }: NodeProps<FlowNode>) => {
   const { width, height } = placed;

@@ -4,11 +4,11 @@ import { useEffect } from 'react';
 import { useBackend } from '../../../base/backend/backend.ts';
 import { START } from '../../../base/blocks/drawing.ts';
 import { setLayoutFollower } from '../../../base/document/document-store.ts';
+import type { DagDocument } from '../../../base/document/document.ts';
 import type { LayoutFollower } from '../../../base/document/undo-history.ts';
 import {
   automaticRowsOf,
-  cutIntoColumns,
-  downwardPlacesOf,
+  downwardLayoutOf,
   isPlacedAt,
 } from '../../../base/graph/automatic-places.ts';
 import {
@@ -17,10 +17,9 @@ import {
   isLaidOutDownward,
   type Places,
 } from '../../../base/graph/card-graph.ts';
-import { rowsOf } from '../../../base/graph/rows.ts';
 import type { tidyLayout } from '../../../base/graph/tidy-layout.ts';
 import { whileBusy } from '../../../base/ui/busy.ts';
-import { Sketch } from '../../drawing/sketch.ts';
+import type { Sketch } from '../../drawing/sketch.ts';
 import { getSketch } from '../../drawing/use-drawing.ts';
 import { showNote } from '../interaction-store.ts';
 import { storeCommand } from '../placement.ts';
@@ -60,14 +59,12 @@ function automaticLayoutOf(sketch: Sketch, layOut: LayOutFunctions) {
 
 function placesOf(sketch: Sketch, isCut: boolean, layOut: LayOutFunctions): Places | undefined {
   if (!isLaidOutDownward(sketch.drawing)) return rightwardPlacesOf(sketch, layOut);
-  const graph = cardGraphOf(sketch.drawing);
-  const rows = rowsOf(graph);
-  return downwardPlacesOf(graph, isCut ? cutIntoColumns(graph, rows) : rows);
+  return downwardLayoutOf(cardGraphOf(sketch.drawing), isCut).places;
 }
 
-/** @param getContext returns a sketch with the current functions */
+/** @param sketchOf draws a document with the current functions */
 export const layoutFollowerOf =
-  (getContext: () => Sketch, layOut: LayOutFunctions): LayoutFollower =>
+  (sketchOf: (document: DagDocument) => Sketch, layOut: LayOutFunctions): LayoutFollower =>
   (before, after, commands) => {
     const isRedrawn = (['nodes', 'edges', 'outputs', 'loose'] as const).some(
       (part) => before[part] !== after[part],
@@ -76,10 +73,9 @@ export const layoutFollowerOf =
       (command) => command.type === 'move-nodes' && command.isByHand === true,
     );
     if (!isRedrawn || isByHand) return [];
-    const { callees, program } = getContext();
-    const layout = automaticLayoutOf(new Sketch(before, callees, program.functions), layOut);
+    const layout = automaticLayoutOf(sketchOf(before), layOut);
     if (layout === undefined) return [];
-    const edited = new Sketch(after, callees, program.functions);
+    const edited = sketchOf(after);
     const places = placesOf(edited, layout.isCut, layOut);
     return places ? [storeCommand(edited.drawing, places)] : [];
   };
@@ -89,7 +85,8 @@ export function useAutomaticLayout(): void {
   useEffect(() => {
     let isMounted = true;
     const follow = (layOut: LayOutFunctions) => {
-      if (isMounted) setLayoutFollower(layoutFollowerOf(() => getSketch(backend), layOut));
+      if (isMounted)
+        setLayoutFollower(layoutFollowerOf((document) => getSketch(backend, document), layOut));
     };
     follow(undefined);
     // Screens that only show a DAG share this file's chunk, and must not load Dagre with it.

@@ -9,7 +9,7 @@ import type { Command } from '../../../base/document/command.ts';
 import { performGesture } from '../../../base/document/document-store.ts';
 import { getCallees, loadDags } from '../../../base/document/callee-store.ts';
 import { loadFunctions } from '../../../base/document/function-store.ts';
-import { cutIntoColumns, downwardPlacesOf } from '../../../base/graph/automatic-places.ts';
+import { cutIntoColumns, downwardLayoutOf } from '../../../base/graph/automatic-places.ts';
 import { cardGraphOf, isLaidOutDownward, type Places } from '../../../base/graph/card-graph.ts';
 import { rowsOf } from '../../../base/graph/rows.ts';
 import { getSketch } from '../../drawing/use-drawing.ts';
@@ -48,10 +48,7 @@ export function tidyCommandsOf(scene: Scene, ofFunctions: Places | undefined): C
       [...ofFunctions].map(([id, place]) => [sketch.drawing.ownerOf.get(id) ?? id, place]),
     );
   } else if (members.size > 0) places = framedPlacesOf(scene, members);
-  else {
-    const graph = cardGraphOf(sketch.drawing);
-    places = downwardPlacesOf(graph, cutIntoColumns(graph, rowsOf(graph)));
-  }
+  else places = downwardLayoutOf(cardGraphOf(sketch.drawing), true).places;
   const holding = new Set(members.values());
   const notes = (scene.input.sketch.document.notes ?? []).filter(({ id }) => !holding.has(id));
   // Among functions, the start stands above the first of them.

@@ -31,9 +31,11 @@ function chipPartOf(chip: FieldChip, program: Sketch['program']): Part {
 }
 
 function broughtBy({ program }: Sketch, edge: DagEdge): Part {
-  const parsed = parseCondition(edge.value ?? 'result');
+  const parsed = edge.value === undefined ? undefined : parseCondition(edge.value);
   const expression =
-    parsed.ok && 'expression' in parsed.condition ? parsed.condition.expression : undefined;
+    parsed?.ok === true && 'expression' in parsed.condition
+      ? parsed.condition.expression
+      : undefined;
   if (edge.value !== undefined && expression?.kind !== 'path')
     return code(shortExpression(edge.value));
   const names = expression?.kind === 'path' ? expression.names.slice(1) : [];

@@ -34,7 +34,10 @@ export function after(scene: Scene, commands: readonly Command[]): Scene {
   const history = perform(
     startHistory(document),
     { label: '', commands },
-    layoutFollowerOf(() => scene.input.sketch, tidyLayout),
+    layoutFollowerOf(
+      (one) => new Sketch(one, callees, scene.input.sketch.program.functions),
+      tidyLayout,
+    ),
   );
   return sceneAfter(scene, new Sketch(currentDocument(history), callees, []));
 }

@@ -36,10 +36,15 @@ export function argumentFieldsOf(
     ports.some(({ node, name }) => node === id && name === REQUEST_PORT);
   const receiver = dag.nodes.find((node) => isStartNode(node) && takesRequest(node));
   const parts = receiver && dag.nodes.find((node) => storedFormOf(node)?.block === 'parts');
+  const nodes = new Map(
+    dag.nodes.map((own) => [
+      own.id,
+      { own, offered: offeredPorts(callees.get(calleeKey(own))?.parameters ?? []) },
+    ]),
+  );
   return ports.flatMap(({ node, name, required }): ArgumentField | [] => {
     if (node === parts?.id || (node === receiver?.id && name !== REQUEST_PORT)) return [];
-    const own = dag.nodes.find(({ id }) => id === node);
-    const offered = offeredPorts((own && callees.get(calleeKey(own))?.parameters) ?? []);
+    const { own, offered = [] } = nodes.get(node) ?? {};
     if (own === undefined || !offered.includes(name)) return [];
     const fixed = new Map(Object.entries(own.arguments ?? {}));
     const field = { id: fieldId(node, name), node, parameter: name, isRequired: required };
