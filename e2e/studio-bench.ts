@@ -2,9 +2,11 @@
  * Measures the studio's frame rate: `node e2e/studio-bench.ts [step|editor|drag|edits|live|lab]`, after the studio
  * is built. The page's CPU time depends less on the machine's load than the frame rate does.
  */
+import { setTimeout } from 'node:timers/promises';
 import type { Locator, Page } from '@playwright/test';
 import { ApiDriver } from './drivers/api-driver.ts';
 import { openLabExample } from './drivers/play-driver.ts';
+import { GESTURES, openLayers } from './drivers/large-edits.ts';
 import { launchChromium } from './drivers/launch-chromium.ts';
 import { ServerProcess } from './drivers/server-process.ts';
 
@@ -16,7 +18,8 @@ const RUNS_PER_SECOND = 20;
 const THINK_MS = 700;
 const CHOICES = 12;
 const CALLERS = 32;
-const ACTIONS = 12;
+const ACTIONS = 24;
+const PACE_MS = { key: 120, move: 1_000 / 60 };
 
 /** Counts frames. In each it presses `key`, or moves the mouse on a circle around a point. */
 async function measure(
@@ -116,20 +119,6 @@ async function followALargeDag(page: Page, api: ApiDriver): Promise<void> {
   await measure(page, `a step back among ${NODES} nodes`, 'ArrowLeft');
 }
 
-async function openLayers(count: number, page: Page, api: ApiDriver): Promise<void> {
-  await api.putFunction('sum', 'export default (a = 1, b = 1) => a + b');
-  const nodes = Array.from({ length: count }, (_, at) => ({ id: `n${at}`, function: 'sum' }));
-  const rows = count < 12 ? 2 : 6;
-  const edges = nodes.slice(rows).flatMap(({ id }, at) => [
-    { from: `n${at}`, to: id, parameter: 'a' },
-    { from: `n${at - (at % rows) + ((at + 1) % rows)}`, to: id, parameter: 'b' },
-  ]);
-  await api.putDag(`layers${count}`, { nodes, edges });
-  await api.invokeDag(`layers${count}`);
-  await page.goto(`/d/layers${count}`);
-  await page.getByTestId(`node-n${count - 1}-status`).waitFor();
-}
-
 async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<void> {
   await openLayers(count, page, api);
   for (const view of ['all in view', 'at 100 %']) {
@@ -147,13 +136,18 @@ async function dragAmong(count: number, page: Page, api: ApiDriver): Promise<voi
   }
 }
 
-/** The main thread's CPU time for each of several actions, with a frame after each. */
-async function costOfEach(page: Page, act: (step: number) => Promise<void>): Promise<number> {
+/**
+ * The main thread's CPU time for a step of a gesture, with style, layout and paint. The steps come at a
+ * person's pace, so that work which follows a step later counts too.
+ */
+async function costOfEach(
+  page: Page,
+  act: (step: number) => Promise<void>,
+  paceMs: number,
+): Promise<number> {
   const repeat = async (from: number): Promise<void> => {
-    for (let step = from; step < from + ACTIONS; step += 1) {
-      await act(step);
-      await page.evaluate(() => new Promise(requestAnimationFrame));
-    }
+    for (let step = from; step < from + ACTIONS; step += 1)
+      await Promise.all([act(step), setTimeout(paceMs)]);
   };
   await repeat(0);
   const session = await page.context().newCDPSession(page);
@@ -166,25 +160,18 @@ async function costOfEach(page: Page, act: (step: number) => Promise<void>): Pro
 
 async function editAmong(
   count: number,
-  page: Page,
+  newPage: () => Promise<Page>,
   api: ApiDriver,
 ): Promise<Record<string, number>> {
-  await openLayers(count, page, api);
-  const node = page.getByTestId('node-n0');
-  const { x, y, width } = (await node.boundingBox())!;
-  await page.mouse.move(x + width / 2, y + width / 20);
-  await page.mouse.down();
-  const moveMs = await costOfEach(page, (step) =>
-    page.mouse.move(x + width / 2 + 8 * (step % 8), y + 20 + 8 * (step % 5)),
-  );
-  await page.mouse.up();
-  await node.getByTestId('port-name-n0-a').dispatchEvent('click');
-  await page.locator('.cm-content:focus').waitFor();
-  const type = (step: number) => page.keyboard.press(String(step % 10));
-  return {
-    'A move of the pointer': moveMs,
-    'A key in a fixed value': await costOfEach(page, type),
-  };
+  const costs: Record<string, number> = {};
+  for (const [name, begin] of Object.entries(GESTURES)) {
+    // A page of its own has no draft.
+    const page = await newPage();
+    const paceMs = name.startsWith('A key') ? PACE_MS.key : PACE_MS.move;
+    costs[name] = await costOfEach(page, await begin(count, page, api), paceMs);
+    await page.close();
+  }
+  return costs;
 }
 
 /** Callers that never pause, in turns without and with a page that watches them. */
@@ -259,16 +246,17 @@ const isChosen = (name: string): boolean => only === undefined || only === name;
 const server = await ServerProcess.start();
 const browser = await launchChromium();
 try {
-  const page = await browser.newPage({
-    baseURL: server.url,
-    viewport: { width: 1_440, height: 900 },
-  });
+  const newPage = () =>
+    browser.newPage({ baseURL: server.url, viewport: { width: 1_440, height: 900 } });
+  const page = await newPage();
   const api = new ApiDriver(server.url);
   if (isChosen('step')) await stepThroughALongRun(page, api);
   if (isChosen('editor')) await followALargeDag(page, api);
   if (isChosen('drag')) for (const count of [5, 300]) await dragAmong(count, page, api);
   if (isChosen('edits'))
-    console.log(JSON.stringify([await editAmong(10, page, api), await editAmong(100, page, api)]));
+    console.log(
+      JSON.stringify([await editAmong(10, newPage, api), await editAmong(100, newPage, api)]),
+    );
   if (isChosen('live')) await watchThePeak(page, api);
   if (isChosen('lab')) await useTheLab(page);
 } finally {

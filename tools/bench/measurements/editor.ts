@@ -20,7 +20,8 @@ export async function measureEditor(): Promise<Result> {
     costBeside(`${action} among 100 nodes`, ms, 'among 10', Number(few?.[action])),
   );
   return {
-    workload: "The time is that of Chromium's main thread.",
+    workload:
+      "The time is that of Chromium's main thread, with style, layout and paint, at eight keys or 60 moves a second.",
     tables: [comparisonTable('CPU ms', costs)],
   };
 }
