@@ -18,7 +18,7 @@ import {
 import { draftUnpublished } from '../library/create-function.ts';
 import { draftOf } from '../saving/function-drafts.ts';
 import { HandlerFields } from '../objective/HandlerFields.tsx';
-import { levelChoices } from '../objective/level-choices.ts';
+import { functionLevelChoices } from '../objective/level-choices.ts';
 import { LimitFields } from '../objective/LimitFields.tsx';
 import { ObjectiveFields } from '../objective/ObjectiveFields.tsx';
 import { bytesText } from '../../base/text/format-amount.ts';
@@ -228,7 +228,7 @@ function Settings({ saved, onOpen, onClose }: Props) {
       </div>
       <Select
         label="Level"
-        choices={levelChoices}
+        choices={functionLevelChoices}
         value={form.consistency}
         onChange={(consistency) => setForm({ ...form, consistency })}
       />
