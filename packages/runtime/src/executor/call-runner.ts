@@ -57,7 +57,7 @@ import type { Call, LocalAttempt, Nesting } from './attempt/local-attempt.ts';
 import { Mailbox } from './attempt/mailbox.ts';
 import type { Messenger } from './cloud/messenger.ts';
 import type { OutboundCalls } from './cloud/outbound-calls.ts';
-import { stallsIn, type Timeouts } from './attempt/timeouts.ts';
+import { stallsIn, stallsWithin, type Timeouts } from './attempt/timeouts.ts';
 import { TraceBudget } from './attempt/trace-budget.ts';
 import { UseMeter } from './use-meter.ts';
 import { Utilisation } from './utilisation.ts';
@@ -564,7 +564,8 @@ export class CallRunner {
     );
     // A function may compute while its requests wait.
     const stalledUs = Math.max(0, Math.min(heldUs, spanUs - timer.computedMs * 1_000));
-    const timeOut = { node: path, spanUs, stalledUs, cutShortUs, mayHaveWaited };
+    const ownStalledUs = Math.min(stalledUs, stallsWithin(local, path));
+    const timeOut = { node: path, spanUs, stalledUs, ownStalledUs, cutShortUs, mayHaveWaited };
     run.onEnd = (end) => {
       run.abortTimeOut = timeOuts.confirm(local, timeOut, end, onEnd);
     };

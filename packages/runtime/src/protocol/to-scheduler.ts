@@ -276,6 +276,8 @@ const schedulerTimedOut = z.object({
   spanUs: z.number(),
   /** The time spent in long waits for storage, or for a thread that another call was blocking. */
   stalledUs: z.number(),
+  /** The part of `stalledUs` in which this call or sub-DAG, or a call within it, waited for storage. */
+  ownStalledUs: z.number(),
   /** The part of the worker's process pauses that the host could not exclude from the call's time. */
   cutShortUs: z.number(),
   /**

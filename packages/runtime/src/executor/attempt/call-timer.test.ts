@@ -35,8 +35,9 @@ test.each([10, 250])(
       readMs === 10 ? undefined : 1_000_000,
     );
     call.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
-    const [{ request, stalledUs }] = stage.take('scheduler.timed-out');
+    const [{ request, stalledUs, ownStalledUs }] = stage.take('scheduler.timed-out');
     expect(stalledUs).toBe(readMs === 10 ? 0 : 1_000_000);
+    expect(ownStalledUs).toBe(stalledUs);
     stage.executor.receive({ type: 'executor.timeout-stands', request });
     expect(stage.take('scheduler.failed')).toMatchObject([{ failure: { type: 'timeout' } }]);
   },
@@ -71,4 +72,18 @@ test('[QUEUE4] a probe learns how long a call has waited for an instance and for
   stage.advance(200);
   stage.executor.receive({ type: 'executor.probe', invocation: 'i1', attempt: 1 });
   expect(stage.take('scheduler.progress')).toMatchObject([{ stalledUs: 500_000 }]);
+});
+
+test("[QUEUE4] another node's wait for storage is not the wait of a call that times out", () => {
+  const stage = new ExecutorStage('w1', 'lww');
+  const here = { worker: 'w1', executor: 'w1/e1' };
+  stage.start({ edges: [], schedule: new Map(['f', 'g'].map((node) => [node, here])) });
+  const [sleeper, reader] = stage.calls;
+  sleeper.request(SLEEP, () => {});
+  reader.request(GET, () => {});
+  stage.advance(900);
+  sleeper.finished({ status: 'failed', failure: { type: 'timeout', detail: 'f ran too long.' } });
+  expect(stage.take('scheduler.timed-out')).toMatchObject([
+    { stalledUs: 900_000, ownStalledUs: 0 },
+  ]);
 });

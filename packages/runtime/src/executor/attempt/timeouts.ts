@@ -3,7 +3,7 @@
  * Only the scheduler knows whether the server was paused, and a retry or an error edge must not catch a
  * timeout that the platform caused.
  */
-import type { NodeId } from '@stormglass/core';
+import { type NodeId, outerPathsOf } from '@stormglass/core';
 import { REQUEST_RETRY_MS } from '../../limits.ts';
 import { Requests } from '../../messaging/requests.ts';
 import type { Ports } from '../../ports/ports.ts';
@@ -16,7 +16,7 @@ import type { LocalAttempt } from './local-attempt.ts';
 /** The fields have the same meaning as in `scheduler.timed-out`. */
 export interface TimeOut extends Pick<
   MessageOf<'scheduler.timed-out'>,
-  'spanUs' | 'stalledUs' | 'cutShortUs'
+  'spanUs' | 'stalledUs' | 'ownStalledUs' | 'cutShortUs'
 > {
   readonly node: NodeId;
   readonly mayHaveWaited: boolean;
@@ -80,3 +80,10 @@ export class Timeouts {
  */
 export const stallsIn = ({ calls }: LocalAttempt): number =>
   calls.values().reduce((most, { timer }) => Math.max(most, timer.stallsUs()), 0);
+
+/** Like {@link stallsIn}, for the call at this path and the calls within it. */
+export const stallsWithin = ({ calls }: LocalAttempt, outer: string): number =>
+  calls
+    .values()
+    .filter(({ path }) => path === outer || outerPathsOf(path).includes(outer))
+    .reduce((most, { timer }) => Math.max(most, timer.stallsUs()), 0);

@@ -46,7 +46,7 @@ import {
   OUTERMOST,
 } from '../attempt/local-attempt.ts';
 import { Retries } from '../attempt/retries.ts';
-import { stallsIn, type Timeouts } from '../attempt/timeouts.ts';
+import { stallsIn, stallsWithin, type Timeouts } from '../attempt/timeouts.ts';
 import { Chains, itemsAmong, type ListCall } from './chains.ts';
 import {
   failedAt,
@@ -511,10 +511,15 @@ export class NestedRunner {
     };
     const detail = `The DAG ${node.dag} ran longer than ${timeoutMs} ms.`;
     const timedOut = failedAt(id, { type: 'timeout', detail, dag: node.dag });
-    let stalledUs = 0;
+    const stallsBeforeUs = frame.timer.stallsUs();
+    let stalls = { stalledUs: 0, ownStalledUs: 0 };
     let abortTimeOut: Abort | undefined;
     const timeOut = (): void => {
-      stalledUs = Math.max(frame.timer.stallsUs(), stallsIn(local));
+      const ofEndedUs = frame.timer.stallsUs();
+      stalls = {
+        stalledUs: Math.max(ofEndedUs, stallsIn(local)),
+        ownStalledUs: Math.max(ofEndedUs - stallsBeforeUs, stallsWithin(local, id.path)),
+      };
       run.stop(timedOut);
     };
     const runnerOf =
@@ -535,7 +540,7 @@ export class NestedRunner {
     const run = new SubDagRun(options, { ...step, frame: inner }, dag, (end) => {
       cancel?.();
       if (cancel !== undefined) local.cancels.delete(cancel);
-      const times = { spanUs: timeoutMs * 1_000, stalledUs, cutShortUs: 0, mayHaveWaited: true };
+      const times = { spanUs: timeoutMs * 1_000, ...stalls, cutShortUs: 0, mayHaveWaited: true };
       if (end.outcome === timedOut)
         abortTimeOut = this.#options.timeOuts.confirm(
           local,

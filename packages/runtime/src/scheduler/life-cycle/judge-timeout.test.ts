@@ -22,7 +22,7 @@ const lost = { count: 1, hasHeldRequest: false, key: 'k', keys: new Set(['k']) }
 const isAccepted = true;
 /** The timeout of a call that had 100 ms. */
 const call = (report) => ({
-  occasion: { kind: 'call', report: { spanUs: 100_000, stalledUs: 0, ...report } },
+  occasion: { kind: 'call', report: { spanUs: 100_000, stalledUs: 0, ownStalledUs: 0, ...report } },
 });
 
 test.each([
@@ -61,10 +61,10 @@ test.each([
 
   [{}, call({ cutShortUs: 9_999 }), 'stands'],
   [{}, call({ cutShortUs: 10_000 }), 'run-again'],
-  [{}, call({ stalledUs: 50_000 }), 'stands'],
-  [{}, call({ stalledUs: 50_001 }), 'unavailable'],
-  [{}, call({ stalledUs: 50_001, cutShortUs: 10_000 }), 'run-again'],
-  [{ excuses: 5 }, { ...call({ stalledUs: 90_000 }), isAccepted }, 'stands'],
+  [{}, call({ stalledUs: 90_000, ownStalledUs: 50_000 }), 'stands'],
+  [{}, call({ stalledUs: 50_001, ownStalledUs: 50_001 }), 'unavailable'],
+  [{}, call({ stalledUs: 50_001, ownStalledUs: 50_001, cutShortUs: 10_000 }), 'run-again'],
+  [{ excuses: 5 }, { ...call({ stalledUs: 90_000, ownStalledUs: 90_000 }), isAccepted }, 'stands'],
   [{}, { ...call({ stalledUs: 10_000 }), isAccepted }, 'run-again'],
   [{}, { ...call({ workerStillUs: 40_001 }), serverPauseUs: 50_000 }, 'stands'],
   [{}, { ...call({ workerStillUs: 40_000 }), serverPauseUs: 50_000 }, 'run-again'],

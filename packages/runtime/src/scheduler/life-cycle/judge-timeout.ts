@@ -38,7 +38,7 @@ const LOST: Failure = {
 
 type CallTimeOut = Pick<
   MessageOf<'scheduler.timed-out'>,
-  'spanUs' | 'stalledUs' | 'cutShortUs' | 'workerStillUs'
+  'spanUs' | 'stalledUs' | 'ownStalledUs' | 'cutShortUs' | 'workerStillUs'
 >;
 
 export type Occasion =
@@ -101,10 +101,10 @@ export function judgeTimeout(time: RunTime, facts: TimeFacts): Judgement {
 function stalledFailureOf(facts: TimeFacts): Failure | undefined {
   const { occasion } = facts;
   if (facts.isAccepted || (occasion.kind !== 'call' && facts.leftUs > EARLY_US)) return undefined;
-  const { spanUs, stalledUs } =
+  const [spanUs, stalledUs] =
     occasion.kind === 'call'
-      ? occasion.report
-      : { spanUs: facts.timeoutMs * 1_000, stalledUs: facts.totalStalledUs };
+      ? [occasion.report.spanUs, occasion.report.ownStalledUs]
+      : [facts.timeoutMs * 1_000, facts.totalStalledUs];
   if (stalledUs <= LOST_SHARE_MAX * spanUs) return undefined;
   const [waitedMs, spanMs] = [Math.round(stalledUs / 1_000), Math.round(spanUs / 1_000)];
   const detail = `It waited ${waitedMs} of ${spanMs} ms for storage or its worker, and its time ran out. Try again.`;

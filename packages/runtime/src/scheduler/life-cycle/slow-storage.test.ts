@@ -14,7 +14,7 @@ function startRun() {
 
 test('[QUEUE4] a call that has waited for most of its time fails the run as unavailable', () => {
   const { scheduler, stage } = startRun();
-  const times = { spanUs: 1_000_000, stalledUs: 900_000, cutShortUs: 0 };
+  const times = { spanUs: 1_000_000, stalledUs: 900_000, ownStalledUs: 900_000, cutShortUs: 0 };
   scheduler.receive({
     type: 'scheduler.timed-out',
     request: 1,
@@ -45,3 +45,17 @@ test.each([
     expect(stage.take('invoked')).toMatchObject([{ failure: { type } }]);
   },
 );
+
+test("[QUEUE4] a call's timeout stands if only other calls have waited for storage", () => {
+  const { scheduler, stage } = startRun();
+  const times = { spanUs: 1_000_000, stalledUs: 900_000, ownStalledUs: 0, cutShortUs: 0 };
+  scheduler.receive({
+    type: 'scheduler.timed-out',
+    request: 1,
+    from: 'w',
+    ...OF_ATTEMPT,
+    ...times,
+  });
+  expect(stage.take('executor.timeout-stands')).toHaveLength(1);
+  expect(stage.take('invoked')).toEqual([]);
+});
