@@ -279,6 +279,7 @@ export { workerStatusMessage } from './protocol/to-scheduler.ts';
 export { capsule } from './protocol/values/capsule.ts';
 export { resultsOfCalls } from './protocol/values/item-results.ts';
 export { isPlatformFault } from './protocol/values/failure.ts';
+export { isTransient } from './scheduler/state/external-effects.ts';
 export { earlierAttempts } from './protocol/values/restart-reason.ts';
 export type { RegistryChange } from './protocol/values/registry-change.ts';
 export { type InvocationAnswer, type RequestIdentity } from './protocol/values/request-identity.ts';

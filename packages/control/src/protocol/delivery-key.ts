@@ -7,8 +7,8 @@ import {
   hasOtherContent,
   type InvocationAnswer,
   isKeyOfEndpoint,
-  isPlatformFault,
   isSuccessfulAnswer,
+  isTransient,
   type RequestIdentity,
 } from '@stormglass/runtime';
 
@@ -33,8 +33,8 @@ export const isOtherRequest = (a: RequestIdentity, b: RequestIdentity): boolean 
 
 /**
  * Whether a repeat of the request may run after this answer. The API stores every failure under the
- * idempotency key, except a fault of the platform.
+ * idempotency key, except a transient one.
  */
 export const mayBeRedelivered = (deliveryKey: string, { failure }: InvocationAnswer): boolean =>
   failure !== undefined &&
-  (isPlatformFault(failure) || isKeyOfEndpoint(decodeDeliveryKey(deliveryKey).key));
+  (isTransient(failure) || isKeyOfEndpoint(decodeDeliveryKey(deliveryKey).key));
