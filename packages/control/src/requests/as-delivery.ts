@@ -35,8 +35,8 @@ export const asDelivery = (
   linked(request, identity, hasStableKeys ? keySourceFor(identity.key) : undefined);
 
 /**
- * Makes a synchronous call of the API and its repeats one piece of work. In a cluster each repeat may reach
- * another machine, which knows nothing of the earlier tries. So there `cloud.invocation.key` is derived from
+ * Makes a call of the API and its repeats one piece of work. In a cluster each repeat may reach another
+ * machine, which knows nothing of the earlier tries. So there `cloud.invocation.key` is derived from
  * the request alone.
  */
 export function asRepeatableCall(

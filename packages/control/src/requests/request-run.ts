@@ -197,9 +197,9 @@ export function requestRun(
   if (body.drafted !== undefined || body.isDryRun === true || hasGiven(body))
     return requestTrial(services, target, body, caller);
   const bound = bindTarget[target.kind](services.catalog, target.name, body.raw, body.options);
-  const { identity, isAsync = false } = caller;
-  // An accepted run outlasts a fault by itself, so its caller's repeats never start another run.
-  if (!bound.ok || identity === undefined || isAsync) return submit(services, bound, caller);
+  const { identity } = caller;
+  // A request for a 202 is linked too, since it may repeat or join a synchronous try.
+  if (!bound.ok || identity === undefined) return submit(services, bound, caller);
   const request = asRepeatableCall(bound.value, identity, services.cluster);
   return submit(services, succeed(request), caller);
 }

@@ -73,6 +73,8 @@ export class SynchronousCalls {
   readonly #pending = new InFlightMap<InvocationId, Promise<InvocationAnswer | undefined>>();
   /** The pending calls that have failed, while their handlers are started. */
   readonly #failed = new Set<InvocationId>();
+  /** The pending calls that have inherited requests, and that a duplicate may join. */
+  readonly #heirs = new Map<InvocationId, BoundRequest>();
 
   constructor(deps: AcceptedRunsDependencies, records: RunRecords, accepted: AcceptedRuns) {
     this.#deps = deps;
@@ -98,6 +100,15 @@ export class SynchronousCalls {
     return this.#pending.has(id) && !this.#failed.has(id);
   }
 
+  /** Adds what the pending call has inherited from earlier runs to the request of a duplicate. */
+  withInherited(id: InvocationId, duplicate: BoundRequest): BoundRequest {
+    const heir = this.#heirs.get(id);
+    if (heir === undefined) return duplicate;
+    const { firstRun, nominalStartMs, keyedRequests } = heir;
+    const related = { ...heir.related, ...duplicate.related };
+    return { ...duplicate, firstRun, nominalStartMs, keyedRequests, related };
+  }
+
   /**
    * Runs a call. If `identity` is set, the caller must hold its lock, which is released when the call ends.
    */
@@ -110,6 +121,7 @@ export class SynchronousCalls {
     const { cluster, masking } = this.#deps;
     const { id } = arrival;
     if (unrecorded !== undefined) masking.beginRun(id, unrecorded);
+    if (identity !== undefined && request.keyedRequests !== undefined) this.#heirs.set(id, request);
     const pending = this.#execute(this.#records.track(request, arrival), request, identity, {
       unrecorded,
       failureOf,
@@ -221,6 +233,7 @@ export class SynchronousCalls {
       release?.();
       this.#pending.delete(id);
       this.#failed.delete(id);
+      this.#heirs.delete(id);
       dispatch.startQueued();
     }
     if (isRefusal(answer)) {

@@ -669,7 +669,8 @@ export class InvocationService {
     const call = this.#calls.isUnanswered(id) ? this.#records.find(id) : undefined;
     if (call !== undefined) {
       const { catalog, masking } = this.#deps;
-      const request = withRunName(catalog, changeArguments(bound, masking.withPlaceholders));
+      const joined = this.#calls.withInherited(id, bound);
+      const request = withRunName(catalog, changeArguments(joined, masking.withPlaceholders));
       const run = this.#newRun(request, call, identity, false);
       const segment = { ...NEW_SEGMENT, ...segmentOf(run), machine: HERE };
       await this.accepted.accept({ ...run, state: { status: 'running', segment } });

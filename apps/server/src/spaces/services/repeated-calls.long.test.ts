@@ -1,7 +1,7 @@
 // A caller repeats a synchronous call with its Idempotency-Key, after a try that has paid and then got 503.
 import { startMockService } from '@stormglass/outbound/testkit';
 import { expect, test } from 'vitest';
-import { startShop } from '../../testkit/test-shop.ts';
+import { startBusyShop, startShop } from '../../testkit/test-shop.ts';
 
 async function start(key = '') {
   const shop = await startShop();
@@ -92,4 +92,49 @@ test("a function's own failure uses the key up, and its retry does not pay again
   expect(await find(invocation)).not.toHaveProperty('mayBeSuperseded');
   await put('keys/fault', { value: 'none' });
   expect([await retry(invocation), charged()]).toMatchObject([{ code: 200 }, ['a']]);
+});
+
+test('a repeat that asks for a 202 does not pay again', async () => {
+  const { pay, put, send, charged, orders } = await start('cloud.invocation.key');
+  await pay('a', 'platform');
+  await put('keys/fault', { value: 'none' });
+  const body = { arguments: { pay: { order: 'a' } } };
+  const headers = { 'idempotency-key': 'k', prefer: 'respond-async' };
+  expect(await send('POST', 'dags/d/invocations', body, headers)).toMatchObject({ code: 202 });
+  expect([charged(), await orders()]).toEqual([['a'], 1]);
+});
+
+test('a repeat that a 202 has joined keeps what it has inherited after a fault', async () => {
+  const { define, put, send, ended } = await startBusyShop();
+  const held = Promise.withResolvers<() => void>();
+  const bank = await startMockService(({ method }, response) => {
+    if (method === 'GET') held.resolve(() => response.end('{}'));
+    else response.writeHead(201).end('{}');
+  });
+  await put('outbound-hosts', { hosts: [bank.host] });
+  await define('absent', '() => 1', { needs: ['gpu'] });
+  await define(
+    'pay',
+    `async (cloud) => {
+      await fetch('${bank.url}/', { method: 'POST', body: cloud.invocation.key });
+      const step = await cloud.get('step');
+      if (step === 'wait') await fetch('${bank.url}/');
+      if (step !== 'end') await cloud.invoke('absent', {});
+      return cloud.invocation.key;
+    }`,
+  );
+  const call = (headers = {}) =>
+    send('POST', 'functions/pay/invocations', {}, { 'idempotency-key': 'k', ...headers });
+  await put('keys/step', { value: 'fault' });
+  expect(await call()).toMatchObject({ code: 503 });
+  await put('keys/step', { value: 'wait' });
+  const repeat = call();
+  const release = await held.promise;
+  const { invocation } = await call({ prefer: 'respond-async' });
+  release();
+  await put('keys/step', { value: 'end' });
+  await repeat;
+  const { result } = await ended(invocation);
+  const payments = bank.received.filter(({ method }) => method === 'POST');
+  expect(payments.map(({ body }) => body)).toEqual([result]);
 });
