@@ -202,7 +202,7 @@ export const invocationStatus = z.object({
   supersededBy: z.string().optional(),
   /** The API key that has made the request, with the name that it had then. */
   apiKey: z.object({ id: z.string(), name: z.string() }).optional(),
-  /** The run has failed at an endpoint with an idempotency key, so a redelivery supersedes it. */
+  /** The run has failed and left its idempotency key unused, so a repeat of its request supersedes it. */
   mayBeSuperseded: z.boolean().optional(),
   /** The run of `onFailure` that the end of this one has started. */
   handledBy: z.string().optional(),

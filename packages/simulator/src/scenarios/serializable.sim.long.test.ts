@@ -15,7 +15,7 @@ import {
 } from '../testkit/transactions.ts';
 import { orderFunctions } from '../workload/with-orders.ts';
 import { pay } from '../world/payments.ts';
-import { fetchUrl, invoke, update, work } from '../world/script.ts';
+import { commit, fetchUrl, invoke, update, work } from '../world/script.ts';
 
 const SERIAL = 'serializable';
 const SEEDS = times(8, (index) => index + 1);
@@ -138,11 +138,15 @@ describe('[VAL12] a compaction begins while a run that has paid holds its lock',
     ['for less than the grace period', 500, []],
     ['for longer than the grace period', 3_000, []],
     ['and its worker dies', 1_500, [crash('w1'), crash('w2')]],
-  ])('%s', async (_, workMs, faults) => {
+    ['and it then commits and continues', 1_500, [], true],
+  ])('%s', async (_, workMs, faults, commits = false) => {
     const scripts: Play['scripts'] = {
       *order(delayMs) {
         yield* pay(yield* draw('tickets'));
         yield* work(Number(delayMs));
+        if (!commits) return;
+        yield* commit();
+        yield* work(100);
       },
     };
     const later = (at: number): ClientStep[] => [

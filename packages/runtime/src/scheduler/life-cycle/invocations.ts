@@ -461,10 +461,11 @@ export class Invocations {
    * Whether a compaction has to wait for the run's end. The run has sent a request that rests on its locks.
    * Without them, its next attempt could read other values, and would stop at a different request.
    */
-  delaysCompaction({ id, externalEffects }: Invocation): boolean {
-    return (
-      externalEffects.senders !== undefined && mayRestart(externalEffects) && this.locks.has(id)
-    );
+  delaysCompaction(invocation: Invocation): boolean {
+    const { id, externalEffects } = invocation;
+    // A run that has been spared may since have committed or responded, so an interruption would now fail it.
+    if (!mayRestart(externalEffects)) return this.#parked.wasSpared(invocation);
+    return externalEffects.senders !== undefined && this.locks.has(id);
   }
 
   #isPausedFor(invocation: Invocation): boolean {
@@ -475,7 +476,8 @@ export class Invocations {
   interrupt(): void {
     const reason = lostReason('The cluster was compacted.');
     for (const invocation of [...this.#inFlight.values()])
-      if (isInProgress(invocation.attempt) && this.#isPausedFor(invocation))
+      if (this.delaysCompaction(invocation)) this.#parked.spare(invocation);
+      else if (isInProgress(invocation.attempt))
         this.#replace(invocation, { cause: 'compaction', reason })?.();
   }
 

@@ -6,6 +6,8 @@ import type { Invocation } from '../state/invocation.ts';
 export class ParkedRuns {
   /** Defined during a pause. */
   #sinceUs: Map<Invocation, number> | undefined;
+  /** The runs that this pause has let continue beyond its grace period. */
+  readonly #spared = new Set<Invocation>();
 
   get isPaused(): boolean {
     return this.#sinceUs !== undefined;
@@ -20,10 +22,19 @@ export class ParkedRuns {
     if (this.#sinceUs?.has(invocation) === false) this.#sinceUs.set(invocation, sinceUs);
   }
 
+  spare(invocation: Invocation): void {
+    this.#spared.add(invocation);
+  }
+
+  wasSpared(invocation: Invocation): boolean {
+    return this.#spared.has(invocation);
+  }
+
   /** Ends the pause, and returns the runs that still wait. */
   release(): readonly (readonly [Invocation, sinceUs: number])[] {
     const parked = [...(this.#sinceUs ?? [])];
     this.#sinceUs = undefined;
+    this.#spared.clear();
     return parked.filter(([{ attempt }]) => attempt.state.status === 'waiting');
   }
 }
