@@ -47,8 +47,9 @@ export interface KeyAccess extends Held {
 }
 
 export interface KeyComparison {
-  readonly kind: 'concurrent' | 'stale';
-  /** For `stale`, the older version comes first. */
+  /** A commit is `refused` for a version that the store has, and `overtaken` by one that it is saving. */
+  readonly kind: 'concurrent' | 'stale' | 'refused' | 'overtaken';
+  /** Except for `concurrent`, the older version comes first. */
   readonly rows: readonly Held[];
   /** The read that has joined the rows, which are all of its siblings. */
   readonly read?: KeyAccess | undefined;

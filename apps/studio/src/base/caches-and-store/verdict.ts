@@ -7,7 +7,7 @@ import {
   verdictOf,
 } from '../clock-glyph/vector-order.ts';
 import { isTagged } from '../clock-glyph/version-graph.ts';
-import { timestampOf } from './key-state.ts';
+import { type KeyComparison, timestampOf } from './key-state.ts';
 
 const staleWords = (behind: string, ahead: string): Caption => ({
   tone: 'warn',
@@ -30,4 +30,21 @@ export function raceCaption(left: NamedVersion, right: NamedVersion): Caption | 
       ? 'Their times are equal, and one wins.'
       : `The later time, ${name === 'You' ? 'yours' : `${name}’s`}, wins.`;
   return { tone: 'bad', title: 'Last writer wins', text: `Neither saw the other. ${winner}` };
+}
+
+/** A refused commit has prevented a wrong result, so its caption is no warning. */
+const refusalCaption = (verb: string): Caption => ({
+  title: 'Refused',
+  text: `The store ${verb} a newer version than the run has read.`,
+});
+
+/** The caption for two rows of a comparison. */
+export function comparisonCaption(
+  kind: KeyComparison['kind'],
+  first: NamedVersion,
+  second: NamedVersion,
+): Caption | undefined {
+  if (kind === 'concurrent') return raceCaption(first, second);
+  if (kind === 'stale') return staleCaption(first, second);
+  return refusalCaption(kind === 'refused' ? 'has' : 'is saving');
 }

@@ -2,7 +2,7 @@
 import { Figure } from '../caches-and-store/Cards.tsx';
 import { excerptOf } from '../caches-and-store/excerpt.ts';
 import type { Held, KeyComparison } from '../caches-and-store/key-state.ts';
-import { raceCaption, staleCaption } from '../caches-and-store/verdict.ts';
+import { comparisonCaption } from '../caches-and-store/verdict.ts';
 import { type Comparison, Lost, type NamedRow } from '../clock-glyph/join-groups.tsx';
 import { RunBadge } from './Tags.tsx';
 
@@ -34,7 +34,7 @@ export function tableOf({ kind, rows, read, put }: KeyComparison, hasLabels = fa
     ),
   });
   const [first, second, ...more] = rows;
-  const captionOf = kind === 'stale' ? staleCaption : raceCaption;
-  const caption = first && second && more.length === 0 ? captionOf(first, second) : undefined;
+  const caption =
+    first && second && more.length === 0 ? comparisonCaption(kind, first, second) : undefined;
   return { rows: rows.map(rowOf), caption, reader: read?.name, put: put && rowOf(put) };
 }

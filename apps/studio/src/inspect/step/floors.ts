@@ -119,7 +119,7 @@ function refusalOf(
     return { name, label, version, preview: siblings === 0 ? 'none' : preview };
   };
   return {
-    kind: 'stale',
+    kind: saving ? 'overtaken' : 'refused',
     rows: [rowOf('the run', 'read', read), rowOf('the store', saving ? 'is saving' : 'has', found)],
   };
 }
