@@ -16,6 +16,11 @@ export class AnsweredClocks {
     }
   }
 
+  /** Call for a request that is not sent after all. */
+  forget(ordinal: number): void {
+    this.#byOrdinal.delete(ordinal);
+  }
+
   all(): CallClocks | undefined {
     const all: CallClocks = new Map();
     for (const [ordinal, clocks] of this.#byOrdinal)

@@ -140,6 +140,10 @@ interface Facts {
   readonly requests: SentRequests;
   readonly keyed: KeyedRecords;
   readonly clocks: AnsweredClocks;
+  /** By ordinal, the intents whose save has ended. A machine may ask twice for the same save. */
+  readonly intents: Map<number, 'saved' | 'refused'>;
+  /** The saves that are in progress. */
+  readonly saves: Set<Promise<unknown>>;
   shield?: string | undefined;
 }
 
@@ -168,7 +172,11 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
     const note = (key: string): void => this.#note(key.split('/')[1] ?? '', key);
     const range = { ...ALL, prefix: PREFIX, isKnown: () => true, onDamaged: note };
     for (const { key } of await store.scan(range)) note(key);
-    for (const id of this.#keys.keys()) this.#noteFacts(id, await this.read(id).catch(() => []));
+    for (const id of this.#keys.keys()) {
+      const records = await this.read(id).catch(() => []);
+      this.#noteFacts(id, records);
+      for (const record of records) this.#onSaveEnded(id, record, true);
+    }
   }
 
   /**
@@ -218,6 +226,9 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   /** Like `load`, but rejects if the store refuses. */
   async read(id: InvocationId): Promise<readonly ResponseRecord[]> {
     if (!this.has(id)) return [];
+    // A try that missed an intent of the try before would give its ordinal to another request.
+    const { saves } = this.#facts.get(id) ?? {};
+    if (saves !== undefined && saves.size > 0) await Promise.all(saves);
     const stored = await this.#deps.store.scan({ ...ALL, prefix: `${PREFIX}${id}/` });
     const { unseal } = this.#deps.masking;
     const records = stored.map(({ bytes }) => this.#codec.decode(bytes));
@@ -246,13 +257,36 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
       this.#note(id, key);
       this.#noteFacts(id, [record]);
     }
-    return store
+    const saving = store
       .save(entries)
       .then(() => undefined, failureOfRefusal)
       .catch((error: unknown) => {
         onBug(error);
         return BUG;
       });
+    if (own.length === 0) return saving;
+    const { saves } = this.#facts.get(id) ?? {};
+    saves?.add(saving);
+    const failure = await saving;
+    saves?.delete(saving);
+    this.#onSaveEnded(id, record, failure === undefined);
+    return failure;
+  }
+
+  /**
+   * Takes an intent back if its save was refused. That request is never sent, and the segment's next try gives
+   * its ordinal to another request, whose response would otherwise be taken for this one's.
+   */
+  #onSaveEnded(id: InvocationId, record: ResponseRecord, isSaved: boolean): void {
+    const { intent, ordinal } = record;
+    const facts = this.#facts.get(id);
+    const before = facts?.intents.get(ordinal);
+    if (intent === undefined || facts === undefined || before === 'saved') return;
+    facts.intents.set(ordinal, isSaved ? 'saved' : 'refused');
+    if (isSaved && before === undefined) return;
+    for (const part of [facts.requests, facts.keyed, facts.clocks]) part.forget(ordinal);
+    // A refusal may have come while this save was in progress.
+    if (isSaved) this.#noteFacts(id, [record]);
   }
 
   async adopt(id: InvocationId, records: readonly ResponseRecord[]): Promise<boolean> {
@@ -305,6 +339,8 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
       requests: new SentRequests(),
       keyed: new KeyedRecords(),
       clocks: new AnsweredClocks(),
+      intents: new Map(),
+      saves: new Set(),
     };
     this.#facts.set(id, facts);
     facts.lists.noteSaved(records);

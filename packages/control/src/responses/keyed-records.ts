@@ -5,7 +5,7 @@
 import { type ResponseRecord, tryNumberOf } from '@stormglass/runtime';
 
 export class KeyedRecords {
-  readonly #records: ResponseRecord[] = [];
+  #records: ResponseRecord[] = [];
   /** By ordinal, whether the request's response may be reused. */
   readonly #keepsResponse = new Map<number, boolean>();
   #nextTry: number | undefined;
@@ -41,5 +41,11 @@ export class KeyedRecords {
       const isWhole = keeps || outcome.type === 'error';
       this.#records.push(isWhole ? record : { ...record, outcome: { ...outcome, body: '' } });
     }
+  }
+
+  /** Call for a request that is not sent after all. */
+  forget(ordinal: number): void {
+    this.#records = this.#records.filter((record) => record.ordinal !== ordinal);
+    this.#keepsResponse.delete(ordinal);
   }
 }

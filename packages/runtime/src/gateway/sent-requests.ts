@@ -35,6 +35,11 @@ export class SentRequests {
     }
   }
 
+  /** Call for a request that is not sent after all. */
+  forget(ordinal: number): void {
+    this.#byOrdinal.delete(ordinal);
+  }
+
   all(): SegmentRequests {
     const inOrder = [...this.#byOrdinal].toSorted(([a], [b]) => a - b);
     return { requests: inOrder.map(([, one]) => ({ ...one })), results: [...this.#results] };
