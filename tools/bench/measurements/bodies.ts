@@ -17,7 +17,7 @@ const manyRows = (): string =>
 
 const cases = [
   // The first one also starts the thread that reads large bodies.
-  ['A text of 1 MB', 'text/plain', () => 'a'.repeat(1e6)],
+  ['One row of 1 MB', JSON_TYPE, () => JSON.stringify({ rows: ['a'.repeat(1e6)] })],
   ['A form with a million fields', 'application/x-www-form-urlencoded', () => 'a=1&'.repeat(1e6)],
   ['A list of five million objects', JSON_TYPE, () => `[${'{},'.repeat(5e6)}{}]`],
   ['200,000 rows', JSON_TYPE, manyRows],
