@@ -274,8 +274,8 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   }
 
   /**
-   * Takes an intent back if its save was refused. That request is never sent, and the segment's next try gives
-   * its ordinal to another request, whose response would otherwise be taken for this one's.
+   * Takes an intent back if its save was refused. That request is never sent, and the segment's next try
+   * gives its ordinal to another request, whose response would otherwise be taken for this one's.
    */
   #onSaveEnded(id: InvocationId, record: ResponseRecord, isSaved: boolean): void {
     const { intent, ordinal } = record;
@@ -334,7 +334,7 @@ export class KeptResponses implements ResponseKeeper, SegmentFacts {
   }
 
   #noteFacts(id: InvocationId, records: readonly ResponseRecord[]): void {
-    const facts = this.#facts.get(id) ?? {
+    const facts: Facts = this.#facts.get(id) ?? {
       lists: new SentLists(),
       requests: new SentRequests(),
       keyed: new KeyedRecords(),

@@ -16,7 +16,7 @@ const staleWords = (behind: string, ahead: string): Caption => ({
 });
 
 /** For a copy and a version that it lacks. If the copy has a write of its own too, they are concurrent. */
-export const staleCaption = (behind: NamedVersion, ahead: NamedVersion): Caption | undefined =>
+const staleCaption = (behind: NamedVersion, ahead: NamedVersion): Caption | undefined =>
   verdictOf([behind.version, ahead.version]) === 'covers'
     ? staleWords(behind.name, ahead.name)
     : captionOf([behind, ahead]);
