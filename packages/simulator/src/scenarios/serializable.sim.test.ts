@@ -47,6 +47,29 @@ describe('runs that compete', () => {
     },
   );
 
+  test('[VAL6] slow runs that only merge into a key still overlap after its lock has refused one', async () => {
+    const add = () => merge('visits', { kind: 'counter', add: 1 });
+    const played = await play({
+      scripts: {
+        *check() {
+          yield* get('visits');
+          yield* work(300);
+          yield* add();
+        },
+        *visit() {
+          yield { type: 'sleep', delayMs: 2_000 };
+          yield* add();
+        },
+      },
+      clients: [
+        ...times(3, (index) => [wait(1_900), calling('check', `c${index}`, SERIAL)]),
+        ...times(30, (index) => [wait(index * 100), calling('visit', `v${index}`, SERIAL)]),
+      ],
+    });
+    expect([played.failures, played.valueOf('visits')]).toEqual([[], 33]);
+    expect(played.answers.filter(({ attempts }) => attempts === 1).length).toBeGreaterThan(10);
+  });
+
   test('[VAL1] of two runs that each read what the other writes, one sees the other', async () => {
     const leaving = async (level: ConsistencyLevel): Promise<number> => {
       const pairs = times(6, (index) => [`x${index}`, `y${index}`]);

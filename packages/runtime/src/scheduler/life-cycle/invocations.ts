@@ -63,6 +63,7 @@ import {
 import {
   afterEarlyRestart,
   afterLoss,
+  afterRefusedMerge,
   afterSideBySide,
   afterStaleAttempt,
   isSequential,
@@ -209,7 +210,7 @@ export class Invocations {
       onRefused: this.#onRefused.bind(this),
       onStale: this.#onStale.bind(this),
       onPolled: this.#onPolled.bind(this),
-      onReadsEnded: this.#onReadsEnded.bind(this),
+      onReadsEnded: this.#forgetLocks.bind(this),
       onLostAtGate: this.#onLostAtGate.bind(this),
       onEarlyDurable: this.#require.bind(this),
       dropPrediction: this.#dropPrediction.bind(this),
@@ -787,6 +788,20 @@ export class Invocations {
    */
   #onRefused(invocation: Owned, conflict: Conflict, seen: Dependencies): void {
     if (invocation.request.trace) this.#ports.events.emit(refusedEvent(invocation, conflict, seen));
+    const { contention, externalEffects } = invocation;
+    // A merge that held its lock for a whole attempt would have the other merges refused, which would then
+    // take the lock too, and runs that never conflict would keep running one at a time.
+    const isUnreadMerge = !seen.has(conflict.key) && conflict.rangeLocks === undefined;
+    const needsNoLocks =
+      contention.lost === undefined && mayRestart(externalEffects) && !keepsLocks(externalEffects);
+    if (isUnreadMerge && needsNoLocks && (contention.refusedMerges ?? 0) < LOCK_FREE_RESTARTS_MAX) {
+      invocation.contention = afterRefusedMerge(contention, conflict.key);
+      this.#restart(invocation, {
+        cause: 'validation',
+        reason: lostReason(causeOfConflict(conflict)),
+      });
+      return;
+    }
     const keys = [...seen.keys(), ...(conflict.rangeLocks ?? [])];
     invocation.contention = afterLoss(invocation.contention, conflict.key, keys);
     const remedy = mayRestart(invocation.externalEffects)
@@ -829,7 +844,7 @@ export class Invocations {
     });
   }
 
-  #onReadsEnded(invocation: Owned): void {
+  #forgetLocks(invocation: Owned): void {
     invocation.contention = withoutLocks(invocation.contention);
     this.#parts.predictions.leave(invocation);
     this.#parts.convoys.leave(invocation);
@@ -893,7 +908,8 @@ export class Invocations {
     this.#parts.watch.begin(invocation);
     // Restarting an attempt with early values releases its locks. A run that has kept its locks must not lose
     // them, so it does not read early.
-    const readsEarly = mayReadEarly(invocation) && !this.locks.has(invocation.id);
+    const readsEarly =
+      mayReadEarly(invocation) && !this.locks.has(invocation.id) && lost.isReleasedAtOnce !== true;
     const before = this.#parts.convoys.enter(invocation, lost.keys, readsEarly);
     this.locks.take(invocation, lost.keys, readsEarly, (versions, early) =>
       this.#onLocked(invocation, lost, versions, early),
@@ -908,6 +924,12 @@ export class Invocations {
     values: EarlyValues,
   ): void {
     const { early, predictions, watch } = this.#parts;
+    if (lost.isReleasedAtOnce === true) {
+      this.locks.release(invocation.id);
+      this.#forgetLocks(invocation);
+      this.#beginAfterLocking(invocation);
+      return;
+    }
     const nowUs = this.#ports.clock.nowUs();
     predictions.onLocked(invocation, lost.keys);
     this.#require(invocation, versions);

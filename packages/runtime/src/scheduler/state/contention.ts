@@ -20,6 +20,8 @@ export interface LostValidations {
    * The locks are only predicted: other runs have lost on these keys, but this run has not yet needed them.
    */
   readonly isPredicted?: boolean;
+  /** The run only waits for its turn at the key, and releases the lock before its next attempt. */
+  readonly isReleasedAtOnce?: true;
 }
 
 export interface Contention {
@@ -31,6 +33,8 @@ export interface Contention {
   readonly waitsForSaves?: true;
   /** The number of restarts without locks, after attempts that wrote nothing and read stale versions. */
   readonly staleAttempts?: number;
+  /** The number of restarts without locks, after a merge into an unread key was refused. */
+  readonly refusedMerges?: number;
 }
 
 export const UNCONTENDED: Contention = {};
@@ -46,6 +50,12 @@ export const afterSideBySide = (before: Contention, sideBySideKey: Key): Content
 export const afterStaleAttempt = (before: Contention): Contention => ({
   ...before,
   staleAttempts: (before.staleAttempts ?? 0) + 1,
+});
+
+export const afterRefusedMerge = (before: Contention, key: Key): Contention => ({
+  ...before,
+  lost: { ...afterLoss(before, key, []).lost, isReleasedAtOnce: true },
+  refusedMerges: (before.refusedMerges ?? 0) + 1,
 });
 
 export const afterEarlyRestart = (before: Contention): Contention => ({
