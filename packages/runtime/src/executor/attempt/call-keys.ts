@@ -71,7 +71,7 @@ const warnedLists = new WeakSet<object>();
 /**
  * The warning for a call that has read its key, but sends an unsafe request that contains neither the key nor
  * an idempotency header. The request may contain a hash of the key. Each list warns once, and only in a
- * retry.
+ * run that shares its keys with other runs.
  */
 export function warningOfHiddenKey({ firstRun }: Start, { item: own }: CallId): string | undefined {
   if (firstRun === undefined) return undefined;
@@ -82,7 +82,7 @@ export function warningOfHiddenKey({ firstRun }: Start, { item: own }: CallId): 
     return (
       `An item of ${list.id.path} read cloud.invocation.key, but sent a request that does ` +
       'not contain that key. If the request contains a part or a hash of the key, an item ' +
-      "that has moved since the failed run sends another item's key. Give the node an " +
+      "that has another position in a retry sends another item's key. Give the node an " +
       'eachKey.'
     );
   }
