@@ -11,6 +11,14 @@ import { Hint, LabelledRow, PanelBody, Section } from '../panel-parts/parts.tsx'
 import { Ports } from './Ports.tsx';
 import styles from './Panel.module.css';
 
+/** The studio does not run a function while its card is edited, so a known result may be of other inputs. */
+const ORIGINS = {
+  mock: 'Mocked: ',
+  pasted: '',
+  tried: 'In the last try: ',
+  run: 'In the last run: ',
+};
+
 function Result({ card }: { readonly card: Card }) {
   const { icon: Icon, tone } = lookOf(card.node, useSketch().program);
   const played = usePreview().cards.get(card.id);
@@ -21,7 +29,10 @@ function Result({ card }: { readonly card: Card }) {
           <Icon size={12} aria-hidden />
           {card.id}
         </span>{' '}
-        <code>{played === undefined ? '?' : shortText(played.result)}</code>
+        <span className={styles['result']}>
+          {played?.origin !== undefined && ORIGINS[played.origin]}
+          <code>{played === undefined ? '?' : shortText(played.result)}</code>
+        </span>
       </div>
     </LabelledRow>
   );
