@@ -324,8 +324,8 @@ function withChipNames(card: CardPreview, sketch: Sketch): CardPreview {
     items === undefined
       ? card
       : { ...card, items: items.map((item) => ({ ...item, row: named(item.row) })) };
-  const [, id = ''] = /^The field (\S+) /u.exec(error?.message ?? '') ?? [];
-  if (error === undefined || sketch.card(id) === undefined) return own;
+  if (error?.field === undefined || sketch.card(error.field) === undefined) return own;
+  const id = error.field;
   const { name } = chipNameOf({ $field: id }, sketch.program);
   return {
     ...own,

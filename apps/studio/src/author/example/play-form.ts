@@ -121,7 +121,12 @@ export function errorOf(form: Form, thrown: unknown): PreviewError {
   const { message, cause } = thrown instanceof Error ? thrown : new Error(String(thrown));
   if (thrown instanceof PutMismatchError) return { message, at: undefined, mayShowAtCommit: true };
   return cause instanceof Error
-    ? { message, at: slotOf(form, cause.message), isOfCaller: 'code' in cause }
+    ? {
+        message,
+        at: slotOf(form, cause.message),
+        field: cause.message,
+        isOfCaller: 'code' in cause,
+      }
     : { message, at: undefined };
 }
 

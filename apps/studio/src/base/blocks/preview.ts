@@ -77,6 +77,8 @@ export interface PreviewError {
   readonly message: string;
   /** The slot with the field that caused it, if one did. */
   readonly at: SlotPath | undefined;
+  /** The name by which the block's code knows that field. */
+  readonly field?: string;
   /** That field is the request's, so an endpoint answers 400. */
   readonly isOfCaller?: boolean;
   /** A run may not get the error in this block, and then continues until its commit fails. */
