@@ -100,6 +100,7 @@ import {
   afterQueued,
   afterRestart,
   deadlineUsOf,
+  hasTimeForTwoAttempts,
 } from '../state/run-time.ts';
 import { ProcessPauses } from '../state/process-pauses.ts';
 import type { Fleet } from '../workers/fleet.ts';
@@ -794,7 +795,10 @@ export class Invocations {
     const isUnreadMerge = !seen.has(conflict.key) && conflict.rangeLocks === undefined;
     const needsNoLocks =
       contention.lost === undefined && mayRestart(externalEffects) && !keepsLocks(externalEffects);
-    if (isUnreadMerge && needsNoLocks && (contention.refusedMerges ?? 0) < LOCK_FREE_RESTARTS_MAX) {
+    const mayLoseAgain =
+      (contention.refusedMerges ?? 0) < LOCK_FREE_RESTARTS_MAX &&
+      hasTimeForTwoAttempts(invocation, this.#ports.clock.nowUs());
+    if (isUnreadMerge && needsNoLocks && mayLoseAgain) {
       invocation.contention = afterRefusedMerge(contention, conflict.key);
       this.#restart(invocation, {
         cause: 'validation',

@@ -95,3 +95,9 @@ export function deadlineUsOf(run: Timed): number {
     state.placement.placedUs + processPauseUsOf(run.attempt) + runningMs * 1_000,
   );
 }
+
+/** Whether the run's timeout leaves time for two more attempts that take as long as the current one. */
+export function hasTimeForTwoAttempts(run: Timed, nowUs: number): boolean {
+  const ranUs = nowUs - run.time.waitingSinceUs;
+  return nowUs + 2 * ranUs < requestedDeadlineUs(run);
+}
