@@ -12,6 +12,7 @@ import {
 } from '../testkit/transactions.ts';
 import {
   callId,
+  commit,
   flush,
   get,
   getAll,
@@ -69,6 +70,38 @@ describe('runs that compete', () => {
     expect([played.failures, played.valueOf('visits')]).toEqual([[], 33]);
     expect(played.answers.filter(({ attempts }) => attempts === 1).length).toBeGreaterThan(10);
   });
+
+  test.each([
+    [500, 4],
+    [8_000, 3],
+  ])(
+    '[VAL6] a merge after %i ms into a key that is always locked takes %i attempts',
+    async (delayMs, attempts) => {
+      const add = () => merge('total', { kind: 'counter', add: 1 });
+      const played = await play({
+        scripts: {
+          *check() {
+            yield* commit();
+            yield* get('total');
+            yield { type: 'sleep', delayMs: 100 };
+            yield* add();
+          },
+          *slow() {
+            yield { type: 'sleep', delayMs };
+            yield* add();
+          },
+        },
+        clients: [
+          ...times(2, (client) => times(150, (at) => calling('check', `c${client}-${at}`, SERIAL))),
+          [calling('slow', 'slow', SERIAL)],
+        ],
+      });
+      expect(played.answers.filter(({ invocation }) => invocation === 'slow')).toMatchObject([
+        { failure: undefined, attempts },
+      ]);
+      expect(played.valueOf('total')).toBe(301);
+    },
+  );
 
   test('[VAL1] of two runs that each read what the other writes, one sees the other', async () => {
     const leaving = async (level: ConsistencyLevel): Promise<number> => {
@@ -230,6 +263,113 @@ describe('a key changes while a run works', () => {
       { invocation: 'copy', failure: 'serialization-failure', attempts: 6 },
     ]);
     expect(played.valueOf('k')).toBe(39);
+  });
+});
+
+describe('a run that polls after cloud.commit()', () => {
+  const PAUSE = { type: 'sleep', delayMs: 200 } as const;
+  const pollUntil = function* (wanted: unknown, roundsMax = 20) {
+    yield* commit();
+    for (let round = 0; round < roundsMax && (yield* get('k')) !== wanted; round += 1) yield PAUSE;
+  };
+  const setAt = (afterMs: number, value: unknown) => [
+    wait(afterMs),
+    calling('set', `set-${String(value)}`, SERIAL, [value]),
+  ];
+  const set = (value: unknown) => put('k', value);
+
+  test('[VAL6] holds no lock in its pauses while the key is unchanged', async () => {
+    const played = await play({
+      scripts: { set, poll: () => pollUntil('done') },
+      clients: [
+        ...times(3, (index) => [calling('poll', `poll${index}`, SERIAL)]),
+        setAt(2_100, 'done'),
+      ],
+    });
+    expect([played.failures, played.refusals, played.valueOf('k')]).toEqual([[], [], 'done']);
+  });
+
+  test('[VAL1] keeps the lock of the value that ends its loop through a later pause', async () => {
+    const played = await play({
+      scripts: {
+        set,
+        *claim() {
+          yield* pollUntil('free');
+          yield PAUSE;
+          yield* put('k', 'claimed');
+        },
+      },
+      clients: [[calling('claim', 'claim', SERIAL)], setAt(900, 'free'), setAt(1_100, 'late')],
+    });
+    expect([played.failures, played.valueOf('k')]).toEqual([[], 'late']);
+  });
+
+  test.each([
+    ['reads another key', () => get('other')],
+    ['writes', () => put('copy', 'unchanged')],
+  ])(
+    '[VAL1] does not succeed if it %s after missing a change in its last pause',
+    async (_, last) => {
+      const played = await play({
+        scripts: {
+          *both() {
+            yield* put('k', 1);
+            yield* put('other', 1);
+          },
+          *giveUp() {
+            yield* pollUntil('done', 5);
+            return yield* last();
+          },
+        },
+        clients: [
+          [calling('giveUp', 'giveUp', SERIAL)],
+          [wait(900), calling('both', 'both', SERIAL)],
+        ],
+      });
+      expect(played.answers).toMatchObject([
+        { invocation: 'both', failure: undefined },
+        { invocation: 'giveUp', failure: 'stream-broken' },
+      ]);
+      expect(played.valueOf('copy')).toBeUndefined();
+    },
+  );
+
+  test.each([
+    ['returns', function* () {}],
+    ['commits', commit],
+  ])(
+    '[VAL2] succeeds if it gives up and %s, although an expiring key has just changed',
+    async (_, last) => {
+      const played = await play({
+        scripts: {
+          set: (value) => put('k', value, 60_000),
+          *giveUp() {
+            yield* pollUntil('done', 5);
+            yield* last();
+          },
+        },
+        clients: [
+          [...setAt(0, 'pending'), calling('giveUp', 'giveUp', SERIAL)],
+          setAt(950, 'done'),
+        ],
+      });
+      expect([played.failures, played.refusals]).toEqual([[], []]);
+    },
+  );
+
+  test('[VAL2] may send a message after a pause in which the key has changed', async () => {
+    const played = await play({
+      scripts: {
+        set,
+        *report() {
+          yield* pollUntil('done', 5);
+          yield* send(yield* callId(), 'still waiting');
+          return yield* get('k');
+        },
+      },
+      clients: [[calling('report', 'report', SERIAL)], setAt(900, 'done')],
+    });
+    expect([played.resultsOf('report'), played.refusals]).toEqual([['done'], []]);
   });
 });
 

@@ -140,7 +140,9 @@ export interface Transactions {
   readonly beforeChunk: (then: () => void) => void;
   readonly beforeReread: (then: () => void) => void;
   /** Call when the function begins to wait for a timer, a response or a message. */
-  readonly beforePause: () => void;
+  readonly beforePause: (then: () => void) => void;
+  /** Call when the function has returned, and its requests have had their turns. */
+  readonly beforeReturn: () => void;
   /** Call before the call's session gets a request. */
   readonly onRequest: (request: CloudRequest) => void;
   /** Call when the session has been committed although the function did not ask for that. */

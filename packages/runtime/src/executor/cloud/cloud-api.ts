@@ -209,8 +209,8 @@ export class CloudApi {
     const kind = pollingKindOf(call, request);
     if (beginsToWait(call, kind)) outbound.reportWaiting(call);
     if (request.type === 'sleep' || request.type === 'fetch' || request.type === 'recv') {
-      const pause = (): void => call.transactions?.beforePause();
-      if (call.inTurn !== undefined) call.inTurn.afterSteps(pause);
+      const { inTurn, transactions } = call;
+      if (transactions !== undefined) inTurn?.add((next) => transactions.beforePause(next));
     } else if (call.local.lockedKeys === undefined && kind === 'reread') {
       const keys = isQuery(request) ? undefined : keysReadBy(request);
       const versions = rereadVersions(call, keys, ports.clock.nowUs());
@@ -312,7 +312,11 @@ export class CloudApi {
    */
   whenWritten(call: Call, done: (failure: Failure | undefined) => void): void {
     if (call.inTurn === undefined) this.#whenWritten(call, done);
-    else call.inTurn.afterSteps(() => this.#whenWritten(call, done));
+    else
+      call.inTurn.afterSteps(() => {
+        call.transactions?.beforeReturn();
+        this.#whenWritten(call, done);
+      });
   }
 
   #whenWritten(call: Call, done: (failure: Failure | undefined) => void): void {

@@ -6,6 +6,8 @@
  * polls, which is when it keeps reading a key again after pauses.
  */
 import {
+  clocksEqual,
+  type Dependencies,
   droppable,
   type FunctionDefinition,
   hasChanges,
@@ -89,6 +91,8 @@ export class ReadTransactions implements Transactions {
   #rereads = 0;
   /** How often the transaction has read a key again after a pause. */
   #rounds = 0;
+  /** How many keys and ranges the transaction had read when a pause validated them and released its locks. */
+  #sizeAtRelease: number | undefined;
 
   constructor(call: Call, ways: TransactionWays) {
     this.#call = call;
@@ -115,23 +119,59 @@ export class ReadTransactions implements Transactions {
     else then();
   }
 
-  beforePause(): void {
-    const { local, session } = this.#call;
-    const { lockedKeys } = local;
+  beforePause(then: () => void): void {
+    const call = this.#call;
     this.#hasPaused = true;
-    // If the transaction has read as much as the last one, it will probably read no more, and no writer has
-    // to wait for the stream's pause.
+    if (this.isStreaming) {
+      if (this.#mayRelease()) this.#release(NO_DEPENDENCIES, () => undefined);
+      then();
+    } else if (this.#cause === 'waiting' && isWaiting(call))
+      whenAnswered(call, () => this.#releaseIfUnchanged(then));
+    else then();
+  }
+
+  /**
+   * A loop that has found the same versions as in its last round will go on waiting, and its locks would
+   * delay the change that it waits for. After a change the loop may have ended, and a write may follow.
+   */
+  #releaseIfUnchanged(then: () => void): void {
+    const seen = versionsToValidate(this.#call.session) ?? NO_DEPENDENCIES;
+    const isUnchanged = seen.entries().every(([key, version]) => {
+      const earlier = this.#earlier.get(key);
+      return earlier !== undefined && clocksEqual(earlier, version);
+    });
+    if (isUnchanged && this.#mayRelease()) {
+      this.#sizeAtRelease = seen.size;
+      this.#release(seen, then);
+    } else then();
+  }
+
+  /** If the transaction has read as much as the last one, it will probably read no more. */
+  #mayRelease(): boolean {
+    const { local, session } = this.#call;
     const hasReadAll = (versionsToValidate(session)?.size ?? 0) >= this.#sizeBefore;
-    if (
-      !this.isStreaming ||
-      !hasReadAll ||
-      lockedKeys === undefined ||
-      lockedKeys.size === 0 ||
-      !this.#mayEnd()
-    )
-      return;
-    lockedKeys.clear();
-    this.#ways.endReads(this.#call, NO_DEPENDENCIES, () => undefined);
+    return hasReadAll && (local.lockedKeys?.size ?? 0) > 0 && this.#mayEnd();
+  }
+
+  /** The session keeps its reads, so they are validated again if the transaction reads on or writes. */
+  #release(toValidate: Dependencies, then: () => void): void {
+    this.#call.local.lockedKeys?.clear();
+    this.#ways.endReads(this.#call, toValidate, then);
+  }
+
+  beforeReturn(): void {
+    this.#endIfReleased();
+  }
+
+  /**
+   * Ends a transaction that has read nothing since a pause released its locks. Its reads were validated then,
+   * and validating them again would fail the run if the awaited change has come meanwhile.
+   */
+  #endIfReleased(): void {
+    const { local, session } = this.#call;
+    const size = this.#sizeAtRelease;
+    if (size === undefined || versionsToValidate(session)?.size !== size) return;
+    if (local.lockedKeys?.size === 0 && this.#mayEnd()) this.#beginNext('polling', size);
   }
 
   beforeReread(then: () => void): void {
@@ -147,8 +187,10 @@ export class ReadTransactions implements Transactions {
 
   onRequest(request: CloudRequest): void {
     const call = this.#call;
+    if (request.type === 'commit' || request.type === 'chunk' || isEffect(request))
+      this.#endIfReleased();
     if (request.type === 'commit' && request.isForResponse !== true) {
-      [this.#rereads, this.#rounds] = [0, 0];
+      [this.#rereads, this.#rounds, this.#sizeAtRelease] = [0, 0, undefined];
       if (this.#cause !== 'start') this.#cause = 'commit';
       this.#earlier.clear();
       this.#beforeResponse.clear();
@@ -174,6 +216,7 @@ export class ReadTransactions implements Transactions {
 
   /** Background work is a transaction of its own, but it must not replace a value that it has not seen. */
   onCommittedForResponse(session: Session): void {
+    this.#sizeAtRelease = undefined;
     for (const [key, version] of versionsToValidate(session) ?? []) {
       const own = session.writes.get(key);
       this.#earlier.delete(key);
@@ -210,6 +253,7 @@ export class ReadTransactions implements Transactions {
         : local.attempt === 1 && local.early === undefined;
       if (isUnlocked && seen.size === 0 && call.session.isFresh === true) then();
       else if (isUnlocked && seen.size <= Number(hasEnded && this.isStreaming)) begin();
+      else if (isUnlocked && seen.size === this.#sizeAtRelease) begin();
       else this.#ways.endReads(call, seen, begin);
     });
   }
@@ -221,6 +265,7 @@ export class ReadTransactions implements Transactions {
     for (const [key, version] of versionsToValidate(session) ?? [])
       if (this.#cause === 'waiting' || !this.#earlier.has(key)) this.#earlier.set(key, version);
     this.#cause = cause;
+    this.#sizeAtRelease = undefined;
     [this.#sizeBefore, this.#hasPaused, this.#rereads, this.#rounds] = [size, false, 0, 0];
     call.session = session.lasting === undefined ? next : droppable(next);
     call.queries?.clear();
