@@ -124,6 +124,8 @@ test('a function’s settings apply immediately, by keyboard, and each field is 
   await studio.press('Backspace', '0', '0', '0');
   await studio.run();
   await studio.expectResult([4, 8]);
+  await studio.selectNode('sum');
+  await expect(panel.getByTestId('gives-result')).toContainText('In the last run: ');
   await studio.save();
   await studio.expectSaved();
   expect((await unwrap(getDag(api.client, name))).nodes).toMatchObject([
