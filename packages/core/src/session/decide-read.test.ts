@@ -229,18 +229,26 @@ test('[SES2] [RR1] after a read and a merge, the version that was read can still
   expect(decideRead(inputWith({ session, local: newer })).kind).toBe('fetch-upstream');
 });
 
-test('[SES2] when the key holds another kind of lattice, the session sees only its own write', () => {
-  const begun = startSession({ invocation: 'i', attempt: 1, level: 'lww' });
-  const session = recordWrite(begun, { key: 'k', capsule: merge(undefined, 'mine', 1) });
-  const register = registerOf({
-    writer: 'w',
-    timestamp: 1,
-    context: EMPTY_CLOCK,
-    dependencies: NO_DEPENDENCIES,
-    value: '"text"',
-  });
-  expect(servedValue(decideRead(inputWith({ session, local: register })))).toBe('1');
-});
+test.each(allLevels)(
+  '[SES2] at %s a merge into another kind of lattice is never read back',
+  (level) => {
+    const begun = startSession({ invocation: 'i', attempt: 1, level });
+    const session = recordWrite(begun, { key: 'k', capsule: merge(undefined, 'mine', 1) });
+    const local = registerOf({
+      writer: 'w',
+      timestamp: 1,
+      context: EMPTY_CLOCK,
+      dependencies: NO_DEPENDENCIES,
+      value: '"text"',
+    });
+    // Storage may have a counter by now, whose total the read must include.
+    expect(decideRead(inputWith({ session, local })).kind).toBe('fetch-store');
+    expect(decideRead(inputWith({ session, local, storeAsked: true }))).toMatchObject({
+      kind: 'fail',
+      failure: { type: 'lattice-mismatch', key: 'k' },
+    });
+  },
+);
 
 const requiring = (session: object, required: Capsule) => ({
   ...session,

@@ -41,8 +41,8 @@
  *
  * docs/internals/protocol.md#read-rules lists the rules of every level.
  *
- * `decideRead` is pure: the cache performs each fetch and calls it again, until it returns `serve` or
- * `restart`. decide-read.test.ts checks the invariant, and read-scenarios.test.ts replays the timeline
+ * `decideRead` is pure: the cache performs each fetch and calls it again, until it returns `serve`, `fail`
+ * or `restart`. decide-read.test.ts checks the invariant, and read-scenarios.test.ts replays the timeline
  * above (T17). The simulator's read-defects.ts plants the listings' defects to prove we would catch them.
  */
 import { assert } from '../base/assert.ts';
@@ -59,7 +59,7 @@ import {
 import { dependenciesOf, versionOf } from '../lattice/capsule-view.ts';
 import type { Capsule, CapsuleOrAbsent } from '../lattice/capsule.ts';
 import { withoutGaps } from '../lattice/delta.ts';
-import { isMismatch, joinCapsules, joinCopies } from '../lattice/join-capsules.ts';
+import { isMismatch, joinCapsules, joinCopies, mismatchFailure } from '../lattice/join-capsules.ts';
 import type { ReadDecision, ReadInput, ReadRule, ReadSource } from './read-decision.ts';
 import { requiredVersionOf } from './session-steps.ts';
 import type { Session, SessionRead } from './session.ts';
@@ -81,9 +81,14 @@ export function decideRead(input: ReadInput): ReadDecision {
   const decision = deciders[session.level](input);
   if (decision.kind !== 'serve') return decision;
   const joined = decision.capsule === 'absent' ? own : joinCapsules(decision.capsule, own);
-  // The key now holds another kind of lattice, so the session sees only its own write. The commit
-  // reports the mismatch, unless the session deletes the key first.
-  if (isMismatch(joined)) return serveOwn(withoutGaps(own, 'absent'));
+  // The own write alone would be a value that the key never had. The other kind may have been deleted since
+  // this cache received it, so storage is asked before the read fails.
+  if (isMismatch(joined)) {
+    const { rule, found } = decision;
+    return input.storeAsked
+      ? { kind: 'fail', rule, failure: mismatchFailure(key, joined.mismatch) }
+      : { kind: 'fetch-store', rule, found };
+  }
   return { ...decision, capsule: withoutGaps(joined, decision.capsule), read: decision.capsule };
 }
 

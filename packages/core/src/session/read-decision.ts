@@ -1,6 +1,7 @@
 /**
  * The input and output of `decideRead`, and the names of its rules (docs/internals/protocol.md#read-rules).
  */
+import type { Failure } from '../base/failure.ts';
 import type { CacheId, Key } from '../base/ids.ts';
 import type { Dependencies } from '../clock/dependencies.ts';
 import type { VectorClock } from '../clock/vector-clock.ts';
@@ -93,6 +94,7 @@ export type ReadDecision =
     })
   | (Reasoned & { readonly kind: 'fetch-upstream'; readonly holders: readonly CacheId[] })
   | (Reasoned & { readonly kind: 'fetch-store' })
+  | (Reasoned & { readonly kind: 'fail'; readonly failure: Failure })
   | (Reasoned & {
       readonly kind: 'restart';
       /** The versions that the next attempt's reads must cover, if this attempt's were too old. */

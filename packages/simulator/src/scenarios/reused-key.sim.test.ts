@@ -77,14 +77,31 @@ const scenario: Scenario = {
         return 1;
       },
     },
+    {
+      name: 'take a number',
+      parameters: [],
+      *script() {
+        yield* count();
+        yield* work(300);
+        const number = yield* get('k');
+        yield* work(900);
+        return number;
+      },
+    },
   ],
-  dags: ['count', 'write', 'clear', 'count and clear', 'write late', 'write, then count'].map(
-    (name) => ({
-      name,
-      nodes: [{ id: 'f', function: name }],
-      edges: [],
-    }),
-  ),
+  dags: [
+    'count',
+    'write',
+    'clear',
+    'count and clear',
+    'write late',
+    'write, then count',
+    'take a number',
+  ].map((name) => ({
+    name,
+    nodes: [{ id: 'f', function: name }],
+    edges: [],
+  })),
 };
 
 async function answerTo(invocation: string, clients: Scenario['clients']) {
@@ -145,3 +162,21 @@ test('a put over a counter that no cache holds is refused, even if it is deleted
   ]);
   expect(answer).toMatchObject({ attempts: 1, failure: 'lattice-mismatch' });
 });
+
+test.each(allLevels)(
+  '[SES2] %s: a count is not read back while the key holds text',
+  async (level) => {
+    const answer = await answerTo('i', [
+      [{ do: 'invoke', invocation: 'i', dag: 'take a number', level }],
+      [
+        { do: 'wait', durationMs: 100 },
+        { do: 'put', key: 'k', value: 'text' },
+        { do: 'wait', durationMs: 400 },
+        // This makes the key a counter again before the first run commits, and takes the number 1.
+        { do: 'invoke', invocation: 'j', dag: 'count', level },
+      ],
+    ]);
+    expect(readByCount.splice(0).at(-1)).toBe(1);
+    expect(answer).toMatchObject({ results: [], failure: 'lattice-mismatch' });
+  },
+);
