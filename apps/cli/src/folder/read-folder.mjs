@@ -173,9 +173,8 @@ export class FolderBundle {
       !this.mayBeHelper(name)
     )
       return false;
-    // The sentences after the first are about a deploy that fails.
-    const [said] = detail.split(/\.(?:\s|$)/u);
-    this.#helpers.set(this.#entries.get(name) ?? '', `it does not run as a function (${said})`);
+    const reason = `it does not run as a function (deploying it would fail with "${detail}")`;
+    this.#helpers.set(this.#entries.get(name) ?? '', reason);
     for (const table of [this.#entries, this.#functions, this.#python]) table.delete(name);
     return true;
   }
