@@ -1,5 +1,6 @@
 // The number of writer ids of a key must stay small, because its clock keeps every one.
 import {
+  afterRestart,
   type Capsule,
   decodeSessionToken,
   encodeSessionToken,
@@ -7,6 +8,7 @@ import {
   joinCapsules,
   type Key,
   must,
+  type RegisterWrite,
   type Session,
   siblingsOf,
   valueOf,
@@ -392,6 +394,60 @@ test('[CACHE11] after a fresh read, a token from before a restart adds nothing t
   expect(cache.writerIdsOf('k')).toEqual(['w1.1']);
   const token = decodeSessionToken(encodeSessionToken(session));
   expect([...(token?.seen.get('k')?.keys() ?? [])]).toEqual(['w1.1']);
+});
+
+const registerWrite = (writer: string, counter: number, value: string | null): RegisterWrite => ({
+  writer,
+  counter,
+  timestamp: counter,
+  value,
+  context: new Map(),
+  dependencies: new Map(),
+});
+
+/** Puts a key with a token that has seen `w2.1` up to 7, and returns the writers that the key is left with. */
+function writersAfterPut(level: Session['level'], stored: Capsule): readonly string[] {
+  const cache = new Writers();
+  const inheritedContext = new Map([['k', new Map([['w2.1', 7]])]]);
+  const old = { ...cache.session(level, 'old'), inheritedContext };
+  const put = must(cache.write(old, 'k', PUT, 'n', stored).writes.get('k'), 'it was written');
+  const joined = joinCapsules(stored, put);
+  if (isMismatch(joined) || joined.kind !== 'register') throw new Error('k has another kind');
+  expect(versionOf(joined).get('w2.1')).toBe(5);
+  return joined.writes.map(({ writer }) => writer).toSorted();
+}
+
+test.each(['single-key-causal', 'multi-key-causal', 'causal', 'causal-cut'] as const)(
+  '[CACHE11] at %s a put replaces a delete that its token implies by a dot that a restart has dropped',
+  (level) => {
+    // w2.1 deleted the key, merged into it as a set, and deleted the set. w3.1 put it concurrently.
+    const before: Capsule = {
+      kind: 'register',
+      writes: [registerWrite('w3.1', 9, '2'), registerWrite('w2.1', 5, null)],
+      tombstones: [
+        {
+          kind: 'set',
+          epoch: 7,
+          clock: new Map([['w2.1', 7]]),
+          dependencies: new Map(),
+          elements: new Set(),
+        },
+      ],
+    };
+    expect(writersAfterPut(level, afterRestart(before, 2))).toEqual(['w1.1', 'w3.1']);
+  },
+);
+
+test.each([
+  ['a value', registerWrite('w2.1', 5, '3')],
+  ['a delete of a value', { ...registerWrite('w2.1', 5, null), context: new Map([['w4.1', 1]]) }],
+  [
+    'a delete with dependencies',
+    { ...registerWrite('w2.1', 5, null), dependencies: new Map([['j', new Map([['w4.1', 1]])]]) },
+  ],
+])('[CACHE11] an old token does not cover %s by a writer whose count has restarted', (_, newer) => {
+  const stored: Capsule = { kind: 'register', writes: [registerWrite('w3.1', 9, '2'), newer] };
+  expect(writersAfterPut('causal', stored)).toEqual(['w1.1', 'w2.1', 'w3.1']);
 });
 
 /** Takes the next call whose read the cache has answered, and makes it write two keys and return. */
