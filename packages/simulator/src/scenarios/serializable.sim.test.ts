@@ -334,6 +334,35 @@ describe('a run that polls after cloud.commit()', () => {
     },
   );
 
+  const COPY = { type: 'invoke', name: 'copy', values: new Map<string, string>() } as const;
+
+  test.each([
+    ['commits', { type: 'commit' }],
+    ['reads the key again', { type: 'get', keys: ['k'] }],
+  ] as const)(
+    '[VAL1] does not succeed if it misses a change, invokes a writer and %s without waiting',
+    async (_, next) => {
+      const played = await play({
+        scripts: {
+          copy: () => put('copy', 'unchanged'),
+          *change() {
+            if ((yield* get('copy')) === undefined) yield* put('k', 1);
+          },
+          *giveUp() {
+            yield* pollUntil('done', 5);
+            yield { type: 'all', requests: [COPY, next] };
+          },
+        },
+        clients: [
+          [calling('giveUp', 'giveUp', SERIAL)],
+          [wait(900), calling('change', 'change', SERIAL)],
+        ],
+      });
+      expect(played.failures).toEqual(['stream-broken']);
+      expect([played.valueOf('k'), played.valueOf('copy')]).toEqual([1, undefined]);
+    },
+  );
+
   test.each([
     ['returns', function* () {}],
     ['commits', commit],

@@ -97,6 +97,8 @@ export interface Callings {
     request: Extract<CloudRequest, { type: 'invoke' }>,
     reply: (reply: CloudReply) => void,
   ) => void;
+  /** Whether every request is answered or aborted. */
+  readonly isIdle: boolean;
   /** Calls `then` once every request is answered or aborted. */
   readonly whenIdle: (then: () => void) => void;
   /** Stops the callees, and drops their writes. */

@@ -227,12 +227,13 @@ export class ReadTransactions implements Transactions {
 
   /** Whether this call alone holds the run's session, and nothing in that session has to be committed. */
   #mayEnd(): boolean {
-    const { local, nesting, node, session, writesWaiting } = this.#call;
+    const { callings, local, nesting, node, session, writesWaiting } = this.#call;
     const isAlone =
       nesting === undefined &&
       local.hasOneSink &&
       local.outgoing(node).isSink &&
-      local.nestedInProgress === 0;
+      local.nestedInProgress === 0 &&
+      callings?.isIdle !== false;
     return (
       isAlone && writesWaiting === 0 && !hasChanges(session) && session.reportedBy === undefined
     );

@@ -134,8 +134,12 @@ export class Invokes implements Callings {
     };
   }
 
+  get isIdle(): boolean {
+    return this.#unanswered === 0 || this.#isAborted;
+  }
+
   whenIdle(then: () => void): void {
-    if (this.#unanswered === 0 || this.#isAborted) then();
+    if (this.isIdle) then();
     else this.#onIdle = then;
   }
 
