@@ -396,6 +396,22 @@ test('[CACHE11] after a fresh read, a token from before a restart adds nothing t
   expect([...(token?.seen.get('k')?.keys() ?? [])]).toEqual(['w1.1']);
 });
 
+test.each([
+  ['put', PUT],
+  ['delete', { type: 'delete' }],
+] as const)(
+  '[CACHE4] a merge after an own delete does not imply the %s of another run',
+  (_, operation) => {
+    const cache = new Writers();
+    const other = cache.invoke('k', operation, false, 'other');
+    const deleted = cache.invoke('k', { type: 'delete' });
+    cache.commit(other);
+    // A copy with only this session's writes would otherwise pass for one that has the other run's write.
+    const merged = cache.write(deleted, 'k', INSERT);
+    expect([dotsOf(other, 'k'), dotsOf(merged, 'k')]).toEqual([['w1.1'], ['w1.1-2']]);
+  },
+);
+
 const registerWrite = (writer: string, counter: number, value: string | null): RegisterWrite => ({
   writer,
   counter,

@@ -47,6 +47,8 @@ export interface WriteOwner {
 export interface KeyView {
   readonly known: VectorClock;
   readonly cached: VectorClock;
+  /** The cached dots in other kinds of lattice, if a merge does not carry those kinds along. */
+  readonly otherKinds?: VectorClock | undefined;
 }
 
 /** A reusable writer id on one key. Tracked while the cached version may lack some of its writes. */
@@ -126,17 +128,19 @@ export class WriterSlots {
 
   /**
    * Takes a slot for a merge. The merge builds on the slot's earlier merges, so they must all be cached.
+   * Its dot also implies the slot's writes of other kinds, so it must carry those or the session must have them.
    * @param read the version that the attempt must keep reading. Other attempts' merges in the slot must be
    * part of it.
    */
   forMerge(key: Key, owner: WriteOwner, view: KeyView, read = view.cached): WriterSlot {
-    const { known, cached } = view;
+    const { known, cached, otherKinds } = view;
     return this.#take(
       key,
       owner,
       view,
       (id, slot) =>
         lastOf(id, slot, cached) <= (cached.get(id) ?? 0) &&
+        (otherKinds?.get(id) ?? 0) <= (known.get(id) ?? 0) &&
         ((cached.get(id) ?? 0) <= (read.get(id) ?? 0) || slot?.owner.attempt === owner.attempt) &&
         isFree(slot, owner, known.get(id) ?? 0),
     );
