@@ -128,7 +128,7 @@ export class WriterSlots {
 
   /**
    * Takes a slot for a merge. The merge builds on the slot's earlier merges, so they must all be cached.
-   * Its dot also implies the slot's writes of other kinds, so it must carry those or the session must have them.
+   * Its dot also implies the slot's writes of other kinds, so the merge or its session must have those.
    * @param read the version that the attempt must keep reading. Other attempts' merges in the slot must be
    * part of it.
    */

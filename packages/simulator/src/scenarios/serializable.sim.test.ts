@@ -306,6 +306,13 @@ describe('a run that polls after cloud.commit()', () => {
 
   test.each([
     ['reads another key', () => get('other')],
+    [
+      'sends a message and reads another key',
+      function* () {
+        yield* send(yield* callId(), 'giving up');
+        return yield* get('other');
+      },
+    ],
     ['writes', () => put('copy', 'unchanged')],
   ])(
     '[VAL1] does not succeed if it %s after missing a change in its last pause',

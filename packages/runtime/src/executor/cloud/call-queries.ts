@@ -21,7 +21,7 @@ import {
   type Row,
 } from '@stormglass/core';
 import { joinPositions, nodesOfSpace, scanOfStep } from '../../messaging/position-scans.ts';
-import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
+import type { CloudReply } from '../../ports/function-host.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import type { Ports } from '../../ports/ports.ts';
 import type { Cancel } from '../../ports/timers.ts';
@@ -29,8 +29,8 @@ import type { FoundPositions } from '../../protocol/values/query.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 import type { Flushes } from './flushes.ts';
 import { type KeyLister, UNANSWERED } from './key-lister.ts';
+import type { QueryRequest } from './rereads.ts';
 
-export type QueryRequest = Extract<CloudRequest, { type: 'query' | 'count' | 'list' }>;
 type Reply = (reply: CloudReply) => void;
 
 interface CallQueriesOptions {

@@ -55,15 +55,7 @@ import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream, listensFromStart } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
-import {
-  isQuery,
-  keysReadBy,
-  mustTakeTurn,
-  noteEarlyReads,
-  pollingKindOf,
-  takeTurn,
-  withLocks,
-} from './in-turn.ts';
+import { mustTakeTurn, noteEarlyReads, takeTurn, withLocks } from './in-turn.ts';
 import { expiryText, keptExpiryMs, onReadForUpdate } from './kept-expiry.ts';
 import { type KeyLister } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
@@ -72,10 +64,18 @@ import type { Messenger } from './messenger.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
 import { PutPipeline } from '../attempt/put-pipeline.ts';
 import { qualifyRequest } from '../attempt/space-requests.ts';
-import { CallQueries, type QueryRequest } from './call-queries.ts';
+import { CallQueries } from './call-queries.ts';
 import type { Ownership } from '../../ports/ownership.ts';
 import { hideExpired } from '../../time/hide-expired.ts';
-import { beginsToWait, isReread, rereadVersions } from './rereads.ts';
+import {
+  beginsToWait,
+  isQuery,
+  isReread,
+  keysReadBy,
+  pollingKindOf,
+  type QueryRequest,
+  rereadVersions,
+} from './rereads.ts';
 import { ReplayedCalls, type ReplayedCallsOptions } from './replayed-calls.ts';
 
 /** Longer than any function may run, and within the range of a timer. */

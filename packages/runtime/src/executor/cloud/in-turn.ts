@@ -10,10 +10,9 @@ import { StepQueue } from '../../turns/step-queue.ts';
 import type { Call, LocalAttempt } from '../attempt/local-attempt.ts';
 import type { Flushes } from './flushes.ts';
 import type { OutboundCalls } from './outbound-calls.ts';
-import type { QueryRequest } from './call-queries.ts';
 import { listensFromStart } from './call-stream.ts';
 import { ReadTransactions } from './read-transactions.ts';
-import { isReread, type PollingKind } from './rereads.ts';
+import { isQuery, isRepeated, keysReadBy } from './rereads.ts';
 
 type Reply = (reply: CloudReply) => void;
 
@@ -34,27 +33,6 @@ function keysToLock({ local, session, transactions }: Call, request: CloudReques
   if (request.type === 'get' && request.isValidated === true) return request.keys;
   const keys = local.locksReads ? keysReadBy(request) : [];
   return transactions?.needsNoLock(keys) === true ? [] : keys;
-}
-
-export function keysReadBy(request: CloudRequest): readonly Key[] {
-  if (request.type === 'siblings') return [request.key];
-  return request.type === 'get' ? request.keys : [];
-}
-
-export const isQuery = (request: CloudRequest): request is QueryRequest =>
-  request.type === 'list' || request.type === 'query' || request.type === 'count';
-
-/** Whether the request is a read or a query whose answer the session already has. */
-const isRepeated = ({ session, queries }: Call, request: CloudRequest): boolean =>
-  isQuery(request)
-    ? queries?.has(JSON.stringify(request)) === true
-    : keysReadBy(request).some((key) => isReread(session, key));
-
-/** The request's part in a loop that polls. */
-export function pollingKindOf(call: Call, request: CloudRequest): PollingKind {
-  if (request.type === 'sleep') return 'sleep';
-  if (isRepeated(call, request)) return 'reread';
-  return isQuery(request) || keysReadBy(request).length > 0 ? 'read' : 'other';
 }
 
 /** Whether the request is a part of a response that goes to the caller while the function continues. */

@@ -24,7 +24,14 @@ import {
 import type { CloudRequest } from '../../ports/function-host.ts';
 import { isSafeRequest } from '../../protocol/values/outbound.ts';
 import { type Call, type Transactions, whenAnswered } from '../attempt/local-attempt.ts';
-import { isWaiting, POLLING_ROUNDS } from './rereads.ts';
+import {
+  type Answered,
+  isQuery,
+  isRepeated,
+  isWaiting,
+  keysReadBy,
+  POLLING_ROUNDS,
+} from './rereads.ts';
 
 /** Without a pause, this many repeated reads count as polling. Fewer are a loop over ordinary items. */
 const REREADS_MAX = 1_000;
@@ -93,6 +100,8 @@ export class ReadTransactions implements Transactions {
   #rounds = 0;
   /** How many keys and ranges the transaction had read when a pause validated them and released its locks. */
   #sizeAtRelease: number | undefined;
+  /** The released transaction that a request, a message or a chunk has ended, until the call reads again. */
+  #interrupted: Answered | undefined;
 
   constructor(call: Call, ways: TransactionWays) {
     this.#call = call;
@@ -168,10 +177,25 @@ export class ReadTransactions implements Transactions {
    * and validating them again would fail the run if the awaited change has come meanwhile.
    */
   #endIfReleased(): void {
-    const { local, session } = this.#call;
+    const { local, session, queries } = this.#call;
     const size = this.#sizeAtRelease;
     if (size === undefined || versionsToValidate(session)?.size !== size) return;
-    if (local.lockedKeys?.size === 0 && this.#mayEnd()) this.#beginNext('polling', size);
+    if (local.lockedKeys?.size !== 0 || !this.#mayEnd()) return;
+    this.#interrupted = { session, queries: new Set(queries) };
+    this.#beginNext('polling', size);
+  }
+
+  /**
+   * A read that repeats the interrupted transaction begins the loop's next round. Any other read continues
+   * that transaction, whose reads must be validated again, or the call could return values of two instants.
+   * A stream is exempt, since each of its chunks is a transaction of its own.
+   */
+  #continueInterrupted(read: CloudRequest): void {
+    const [call, interrupted] = [this.#call, this.#interrupted];
+    this.#interrupted = undefined;
+    if (interrupted === undefined || this.isStreaming || isRepeated(interrupted, read)) return;
+    for (const [key, version] of versionsToValidate(interrupted.session) ?? [])
+      call.session = recordValidated(call.session, key, version);
   }
 
   beforeReread(then: () => void): void {
@@ -189,6 +213,8 @@ export class ReadTransactions implements Transactions {
     const call = this.#call;
     if (request.type === 'commit' || request.type === 'chunk' || isEffect(request))
       this.#endIfReleased();
+    else if (isQuery(request) || keysReadBy(request).length > 0) this.#continueInterrupted(request);
+    if (request.type === 'commit') this.#interrupted = undefined;
     if (request.type === 'commit' && request.isForResponse !== true) {
       [this.#rereads, this.#rounds, this.#sizeAtRelease] = [0, 0, undefined];
       if (this.#cause !== 'start') this.#cause = 'commit';

@@ -10,6 +10,7 @@ import {
   type VectorClock,
 } from '@stormglass/core';
 import { REREAD_CHECK_MS } from '../../limits.ts';
+import type { CloudRequest } from '../../ports/function-host.ts';
 import type { Call } from '../attempt/local-attempt.ts';
 
 /** The repeated reads that the first attempt makes before it asks. */
@@ -38,6 +39,32 @@ export function beginsToWait(call: Call, kind: PollingKind): boolean {
 /** Whether a read of the key would return what the session has read before. */
 export const isReread = ({ reads, writes }: Session, key: Key): boolean =>
   reads.get(key)?.isAhead !== true && reads.has(key) && !writes.has(key);
+
+export function keysReadBy(request: CloudRequest): readonly Key[] {
+  if (request.type === 'siblings') return [request.key];
+  return request.type === 'get' ? request.keys : [];
+}
+
+export type QueryRequest = Extract<CloudRequest, { type: 'query' | 'count' | 'list' }>;
+
+export const isQuery = (request: CloudRequest): request is QueryRequest =>
+  request.type === 'list' || request.type === 'query' || request.type === 'count';
+
+/** The reads and queries of one transaction of a call. */
+export type Answered = Pick<Call, 'session' | 'queries'>;
+
+/** Whether the request is a read or a query whose answer the session already has. */
+export const isRepeated = ({ session, queries }: Answered, request: CloudRequest): boolean =>
+  isQuery(request)
+    ? queries?.has(JSON.stringify(request)) === true
+    : keysReadBy(request).some((key) => isReread(session, key));
+
+/** The request's part in a loop that polls. */
+export function pollingKindOf(call: Call, request: CloudRequest): PollingKind {
+  if (request.type === 'sleep') return 'sleep';
+  if (isRepeated(call, request)) return 'reread';
+  return isQuery(request) || keysReadBy(request).length > 0 ? 'read' : 'other';
+}
 
 /**
  * Counts a repeated read, and returns the versions to check with storage if it is time to do so.
