@@ -16,6 +16,7 @@
  *     GET /ann, GET /ann 404         A lookup, by default answered with 200
  *     try pay~1                      A node's `retry` begins this call
  *     restart, retry, retry blind    A new attempt, a retry, or a retry without the failed run's requests
+ *     retry send                     A retry with `--send`. The next retry has the script's rule again
  *     checkpoint in=pay passed=a     A checkpoint inside the call `pay`, after the call `a` has ended
  *     end -> no mark                 The run succeeds (`cancel` cancels it). The result lists the kinds of
  *                                    any findings, as it also may after a checkpoint
@@ -69,6 +70,7 @@ function textOfFindings({ mismatches, unaccounted, withdrawn }: Findings): strin
 
 class ScriptedRun {
   readonly #onMismatch: MismatchRule;
+  #isSending = false;
   #guard: RepeatGuard;
   #receipts: string[] = [];
   #attempt = 1;
@@ -99,6 +101,7 @@ class ScriptedRun {
           verb === 'retry',
           verb === 'retry' ? undefined : checkpointOf(words),
         );
+        if (verb === 'retry') this.#isSending = words.includes('send');
         this.#begin(name === 'blind' ? UNKNOWN_KEYED_REQUESTS : account.textAfter());
         return textOfFindings(account.findings());
       }
@@ -123,7 +126,8 @@ class ScriptedRun {
   }
 
   #begin(earlier: string): void {
-    this.#guard = new RepeatGuard({ onMismatch: this.#onMismatch, earlier }, [], NO_TIMERS);
+    const onMismatch = this.#isSending ? 'send' : this.#onMismatch;
+    this.#guard = new RepeatGuard({ onMismatch, earlier }, [], NO_TIMERS);
     this.#receipts = [];
     this.#attempt = 1;
     this.#segment += 1;

@@ -300,3 +300,49 @@ test.each(
 )('[JUDGE5] with "send", what would stop is sent and marked: %s', (_, script) =>
   expectPlay(script, 'send'),
 );
+
+test.each(
+  Object.entries({
+    'although it had moved too': `
+    key=k0 body=ann -> sent, 201
+    key=k1 body=ben -> sent, 201
+    retry send
+    key=k0 body=ben -> sent as reused-key, 201
+    retry
+    key=k0 body=ben -> stop: reused-key of k0`,
+    'although it repeated a request in doubt too': `
+    key=k0 body=ann -> sent, 201
+    key=k1 body=ben -> sent, 201
+    retry send
+    key=k2 body=ben -> sent as moved, lost
+    key=k0 body=ben -> sent as reused-key, 201
+    retry
+    key=k0 body=ben -> stop: reused-key of k0`,
+    'although its call had once corrected it': `
+    key=k0 body=ben -> sent, 400
+    key=k0 body=ann -> sent, 201
+    key=k1 body=ben -> sent, 201
+    retry
+    key=k0 body=ben -> sent as reused-key, 201
+    retry
+    key=k0 body=ben -> stop: reused-key of k0`,
+    'although a checkpoint has committed it': `
+    key=k0 body=ann by=order/pay retried=order -> sent, 201
+    retry send
+    key=k0 body=ben by=order/pay retried=order -> sent as reused-key, 201
+    checkpoint in=order
+    retry
+    try order~1
+    key=k0 body=ben by=order~1/pay retried=order -> stop: reused-key of k0`,
+    'and no random key gives way to that key': `
+    key=k0 body=ann -> sent, 201
+    key=k1 body=ben -> sent, 201
+    retry send
+    key=k0 body=ben -> sent as reused-key, 201
+    retry
+    key=k1 body=ben -> gets its response
+    key=x body=ben -> stop: moved of k0`,
+  }),
+)('[JUDGE1] a request that was sent under the key of another stops a retry, %s', (_, script) =>
+  expectPlay(script),
+);

@@ -298,8 +298,11 @@ export function compareRequest(request: KeyedRequest, related: Related): Compari
     return asRepeat(request, same, related);
   const others = withKey.filter((one) => one !== same);
   const reused = asReusedKey(request, others, related);
+  // A request is recorded with one mismatch. If it is sent in any case, a reused key comes first, because
+  // later retries must know that its response may belong to another request.
+  if (reused !== undefined && (related.sendsAll || isRejectedAgain)) return allowedAnyway(reused);
   const moved = asMoved(request, related);
-  if (isRejectedAgain) return allowedAnyway(moved ?? reused ?? asNew(request, related));
+  if (isRejectedAgain) return allowedAnyway(moved ?? asNew(request, related));
   // This request was rejected before under this key, so it is a repeat of itself. Send it, even if an equal
   // request has another key.
   if (same !== undefined && moved !== undefined) return reused ?? allowedAnyway(moved);

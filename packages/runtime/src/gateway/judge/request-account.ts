@@ -269,7 +269,8 @@ export class RequestAccount {
         retriedIn,
         reusedByKey,
         committedUse,
-        mismatch: undefined,
+        // A later try must still know that the response may belong to another request.
+        mismatch: request.mismatch?.kind === 'reused-key' ? request.mismatch : undefined,
       });
       const short = { ...kept, body: undefined, response: undefined };
       if (calls.isInProgress(retriedIn) || committedUse === 'response-reused') left.push(kept);
