@@ -346,3 +346,41 @@ test.each(
 )('[JUDGE1] a request that was sent under the key of another stops a retry, %s', (_, script) =>
   expectPlay(script),
 );
+
+test.each(
+  Object.entries({
+    'without a key': `
+    retry send
+    body=tea -> sent, 201
+    retry
+    body=tea -> gets the response of #1
+    end -> no mark`,
+    'the later one, if a request without a key took effect twice': `
+    body=tea -> sent, 201
+    retry send
+    body=tea -> sent, 201
+    retry
+    body=tea -> gets the response of #2`,
+    'under the same key, a random key or a moved one': `
+    retry send
+    key=ann body=ann -> sent, 201
+    key=x body=ben -> sent, 201
+    key=k0 body=cy -> sent, 201
+    retry
+    key=ann body=ann -> gets its response
+    key=y body=ben -> gets the response of x
+    key=k1 body=cy -> gets the response of k0
+    end -> no mark`,
+    'but not under a call key that an unknown request may have had': `
+    retry blind send
+    key=k0 body=ann -> sent as unknown, 201
+    body=tea -> sent as unknown, 201
+    retry
+    body=tea -> gets the response of #2
+    key=ann body=ann -> stop: moved of k0
+    restart
+    key=x body=ann -> stop: moved of k0`,
+  }),
+)('[JUDGE2] a retry gets the responses of a run with "send": %s', (_, script) =>
+  expectPlay(script),
+);

@@ -90,6 +90,10 @@ export type Comparison =
 
 const ALLOWED: Comparison = { type: 'allowed' };
 
+/** Whether the request was sent under a key that another request had, or that an unknown one may have had. */
+export const mayShareKey = ({ mismatch, hasCallKey }: EarlierRequest): boolean =>
+  mismatch?.kind === 'reused-key' || (mismatch?.kind === 'unknown' && hasCallKey);
+
 /**
  * Returns the earlier response if another call may reuse it. There are two cases where it may not. A response
  * under a reused key may belong to the other request with that key, and the response to a request with its
@@ -99,7 +103,7 @@ const reusableResponse = (
   request: KeyedRequest,
   earlier: EarlierRequest,
 ): FetchOutcome | undefined =>
-  earlier.mismatch?.kind === 'reused-key' || earlier.exactDigest !== request.exactDigest
+  mayShareKey(earlier) || earlier.exactDigest !== request.exactDigest
     ? undefined
     : earlier.response;
 
@@ -123,7 +127,7 @@ const mayTakeKeyOf = (request: KeyedRequest, earlier: EarlierRequest, related: R
   !related.sendsAll &&
   isDrawn(request) &&
   (request.exactDigest ?? earlier.exactDigest) === undefined &&
-  earlier.mismatch?.kind !== 'reused-key' &&
+  !mayShareKey(earlier) &&
   // The record may have the key truncated or masked.
   keyAtHost(earlier.host, earlier.idempotencyKey) === earlier.key;
 

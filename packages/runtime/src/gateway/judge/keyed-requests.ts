@@ -147,7 +147,9 @@ export class KeyedRequests {
     entry.state = afterOutcome(entry.state, before, outcome, hasCallEnded);
     if (entry.state.effect.delivery !== knownDeliveryOf(outcome)) return;
     entry.status = outcome.type === 'response' ? outcome.status : undefined;
-    if (keepsResponse && isWholeSuccess(outcome)) entry.response ??= outcome;
+    if (!keepsResponse || !isWholeSuccess(outcome)) return;
+    // Without a key, the service has acted anew, and the run has continued with the later response.
+    if (entry.response === undefined || entry.isKeyless === true) entry.response = outcome;
   }
 
   /** Records that the request's call has ended. Returns whether the response was still outstanding. */

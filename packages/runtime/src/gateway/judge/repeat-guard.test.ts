@@ -186,7 +186,7 @@ describe('two concurrent calls', () => {
       'ann k1',
       undefined,
       undefined,
-      undefined,
+      true,
     ]);
   });
 

@@ -135,7 +135,8 @@ export class RepeatGuard {
       idempotencyKeys,
       question: lookup && tagOfText(lookup),
       retriedIn,
-      keepsResponse: stops || undefined,
+      // Also with "send", since the run's retry may have "stop".
+      keepsResponse: true,
     };
   }
 

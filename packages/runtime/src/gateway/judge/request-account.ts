@@ -16,7 +16,7 @@ import {
   type SegmentEnd,
   textOfKeyedRequests,
 } from '../../protocol/values/keyed-requests.ts';
-import { hasOwnKey } from './compare-request.ts';
+import { hasOwnKey, mayShareKey } from './compare-request.ts';
 import { type EarlierRequest, receiptOfEffect, toStored } from './earlier-request.ts';
 import type { KeyedRequests } from './keyed-requests.ts';
 import { lookupsIn } from './receipts.ts';
@@ -270,7 +270,7 @@ export class RequestAccount {
         reusedByKey,
         committedUse,
         // A later try must still know that the response may belong to another request.
-        mismatch: request.mismatch?.kind === 'reused-key' ? request.mismatch : undefined,
+        mismatch: mayShareKey(request) ? request.mismatch : undefined,
       });
       const short = { ...kept, body: undefined, response: undefined };
       if (calls.isInProgress(retriedIn) || committedUse === 'response-reused') left.push(kept);

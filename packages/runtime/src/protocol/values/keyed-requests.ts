@@ -64,7 +64,7 @@ export const keyedRequest = shownRequest.extend({
   question: z.string().optional(),
   /** The path of the outermost enclosing call that has a `retry`. */
   retriedIn: z.string().optional(),
-  /** The run stops at a mismatch, so a 2xx response is kept for another call to reuse. */
+  /** A 2xx response is kept for another call to reuse. Older records of a run with `"send"` lack it. */
   keepsResponse: z.boolean().optional(),
   /** Set if the request was sent despite a mismatch. `of` is the id of the earlier request. */
   mismatch: z.object({ kind: mismatchKind, of: z.string().optional() }).optional(),
