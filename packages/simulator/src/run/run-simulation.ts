@@ -108,7 +108,8 @@ export interface SimulationOptions {
   readonly onEvent?: ((event: RuntimeEvent) => void) | undefined;
 }
 
-const TURNS_MAX_DEFAULT = 200_000;
+/** Every machine adds periodic messages, so a fixed limit would report a large cluster as a livelock. */
+const TURNS_MAX_PER_MACHINE = 200_000;
 /** After the last step everything gets this long to come to rest, with all links healed. */
 const REST_MS = 2_000;
 /** By this time executors have swept all calls that outlived their deadline. */
@@ -213,9 +214,8 @@ export async function simulate(
     isProbing = options.probes === true;
     if (isProbing) history.push(...(await probe({ queue, cluster, scenario, history })));
   };
-  const turns = await drive(queue, play(), options.turnsMax ?? TURNS_MAX_DEFAULT, () =>
-    scripts.open.describe(),
-  );
+  const { turnsMax = TURNS_MAX_PER_MACHINE * (scenario.machines?.count ?? 1) } = options;
+  const turns = await drive(queue, play(), turnsMax, () => scripts.open.describe());
   const virtualMs = queue.nowUs / 1000;
   return new PlayedSimulation({
     history,
