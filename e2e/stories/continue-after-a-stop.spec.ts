@@ -61,7 +61,7 @@ test('a stopped run shows both requests, and a person can let it continue', asyn
   const retried = await startCommand(['retry', invocation], { STORMGLASS_URL: ownServer.url })
     .ended;
   expect([retried.code, billed]).toEqual([1, ['ben']]);
-  expect(retried.stderr).toMatch(/Sent before.*Not sent[^]*Body.*"ben".*"ann"/u);
+  expect(retried.stderr).toMatch(/Sent before.*Not sent this time[^]*Body.*"ben".*"ann"/u);
 
   await page.goto(`${ownServer.url}/f/job/r/${/Its retry (\S+)/u.exec(retried.stdout)![1]}`);
   await expect(headline(page)).toContainText('stopped');

@@ -62,7 +62,7 @@ export function tableOf({ earlier, stopped }) {
   if (earlier === undefined) return '';
   const [before, now] = [partsOf(earlier), partsOf(stopped)];
   const rows = [
-    ['', `Sent before (${earlier.status ?? 'no answer'})`, 'Not sent'],
+    ['', `Sent before (${earlier.status ?? 'no answer'})`, 'Not sent this time'],
     ...['Call', 'Request', 'Key', 'Body']
       .map((name, at) => [name, ...cellsOf([before[at] ?? '', now[at] ?? ''])])
       .filter(([, one, other]) => one !== '' || other !== ''),

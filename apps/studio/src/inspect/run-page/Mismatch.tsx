@@ -81,7 +81,7 @@ export function Mismatch({ mismatch }: { readonly mismatch: RequestMismatch }) {
     <div className={styles['mismatch']}>
       <div className={styles['sides']}>
         {earlier && <Side title={`Sent before, ${answer}`} request={earlier} other={stopped} />}
-        <Side title="Not sent" request={stopped} other={earlier} />
+        <Side title="Not sent this time" request={stopped} other={earlier} />
       </div>
       <p>{CAUSES[kind]}</p>
     </div>
