@@ -177,3 +177,18 @@ test.each(allLevels)('[CACHE46] %s: settled hits change no message and no event'
   );
   expect(settled).toBeGreaterThan(0);
 });
+
+test('[CACHE46] an attempt whose lease has lapsed restarts, even if it asks only for settled keys', () => {
+  const get = (keys: string[]) => ({ type: 'get', run: 0, keys, isBranch: true }) as const;
+  const steps: Step[] = [
+    get(['a']),
+    { type: 'lapse', key: 'a' },
+    { type: 'stabilise' },
+    get(['a', 'a']),
+  ];
+  const { sent } = play(['serializable'], steps, correctedProtocol);
+  expect(sent.at(-2)).toMatchObject({
+    found: [],
+    restart: { cause: expect.stringContaining('could not reach storage') },
+  });
+});
