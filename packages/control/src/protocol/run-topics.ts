@@ -424,6 +424,14 @@ export const AWAIT_PLACED = topic({
   answer: z.literal(true),
 });
 
+/** To a controller that counts such a call: its id, once it has ended. Answered when its place is free. */
+export const FREE_PLACED = topic({
+  name: 'limits.free',
+  request: z.string(),
+  answer: z.literal(true),
+  timeoutMs: QUESTION_TIMEOUT_MS,
+});
+
 /** A notice to a machine: the id of an accepted invocation. */
 export const CANCEL_ASSIGNED = topic({
   name: 'accepted.cancel',

@@ -19,7 +19,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   27: 'bda55185',
   28: 'b7a89666',
   29: '5baa27a2',
-  30: 'c574275a',
+  30: '8e5d7e3b',
 };
 
 const isTopic = (value: unknown): value is Topic<unknown, unknown> =>
@@ -62,7 +62,7 @@ test('no two topics share a name, and no topic that the last release uses has be
     'controller: closing',
     'endpoints: needed open',
     'functions: warm',
-    'limits: left placed',
+    'limits: free left placed',
     'log: closed flush offer open',
     'machine-changes: all put',
     'machine: add-worker end end-worker longest-attempt ping prepare-compaction probe refused status use workers',

@@ -49,6 +49,7 @@ import {
   type Submission,
   submissionOf,
 } from './calls.ts';
+import { HandedPlaces } from './carried-places.ts';
 import {
   type Arrival,
   failedAnswer,
@@ -135,6 +136,7 @@ export class InvocationService {
   /** `accepted` and `waits` are used only on the controller. */
   readonly accepted: AcceptedRuns;
   readonly waits: Waits;
+  readonly handedPlaces: HandedPlaces;
   readonly #deps: ServiceDependencies;
   readonly #isLimited: boolean;
   readonly #records: RunRecords;
@@ -150,6 +152,7 @@ export class InvocationService {
     });
     this.accepted = new AcceptedRuns(deps, this.#records);
     this.waits = new Waits(deps, this.accepted);
+    this.handedPlaces = new HandedPlaces(deps.cluster);
     this.#calls = new SynchronousCalls(deps, this.#records, this.accepted);
   }
 
@@ -536,6 +539,8 @@ export class InvocationService {
       return submitted;
     } finally {
       leave(submitted?.ok !== false);
+      const freeing = this.handedPlaces.free(call.id);
+      if (freeing !== undefined) await freeing;
     }
   }
 

@@ -9,7 +9,6 @@ import type { RunRecorder } from '../ports/run-history.ts';
 import { within } from '../ports/within.ts';
 import { AssignedRuns } from '../runs/assigned-runs.ts';
 import { Assigner, localSchedulers, type Schedulers } from '../runs/assigner.ts';
-import { servePlaces } from '../runs/carried-places.ts';
 import type { InvocationRecord } from '../runs/invocation-record.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import type { KeptResponses } from '../responses/kept-responses.ts';
@@ -116,7 +115,7 @@ export function onAnyMachine(deps: PlacementDependencies): RunPlacement {
             ports.onBug,
           );
           client.outbound.keepWith(cluster.space, keeper);
-          servePlaces(machines, invocations.accepted.limits, invocations.whenSettled);
+          invocations.handedPlaces.serve(invocations.accepted.limits, invocations.whenSettled);
           remote.serveStarts(signal);
           serveProbes(machines, signal);
         },

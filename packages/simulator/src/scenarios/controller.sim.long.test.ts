@@ -357,3 +357,36 @@ test('a controller that stops hands over immediately, and the next has the handl
   };
   await play([], [], { steerMachines });
 });
+
+test('a call that outlasts its controller frees its slot before its caller is answered', async () => {
+  const callOf = (name: string, workMs: number) =>
+    succeed({
+      target: { kind: 'function', name: leaveEffect.name },
+      arguments: new Map([[leaveEffect.name, valuesOf({ name, workMs })]]),
+      consistency: 'lww',
+      trace: false,
+    } as const);
+  const outcomes: string[] = [];
+  const steerMachines = async ({ machines, queue }: MachinesHandle): Promise<void> => {
+    const call = async (name: string, workMs: number): Promise<void> => {
+      const { invocations } = machines.controller!.services!.all;
+      const answer = await invocations.submit(callOf(name, workMs), undefined, false);
+      outcomes.push(`${name} ${answer.ok ? answer.value.status : answer.failure.type}`);
+    };
+    while (machines.controller === undefined) await queue.wait(10);
+    const old = machines.controller;
+    await old.services!.all.catalog.putFunction({
+      ...definitionOf(leaveEffect),
+      limits: [{ concurrent: 1 }],
+    });
+    const first = call('first', 3_000);
+    machines.drain(old.host, 0);
+    await queue.wait(1_000);
+    expect(machines.controller).not.toBe(old);
+    await call('during', 1);
+    await first;
+    await call('after', 1);
+  };
+  await play([], [], { steerMachines });
+  expect(outcomes).toEqual(['during too-many-runs', 'first ended', 'after ended']);
+});
