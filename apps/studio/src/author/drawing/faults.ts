@@ -262,12 +262,14 @@ function cardFaults(sketch: Sketch, card: Card, hasForms: boolean): Found[] {
         ],
       },
     join !== undefined &&
-      join.chosen === undefined && {
+      join.isOpen && {
         kind: 'join',
         row: 'join',
         headline: [
           `Several lines lead to ${id}.`,
-          `Say whether it needs all of ${join.sources.map(named).join(', ')}.`,
+          join.and === undefined
+            ? 'Say that one is enough, or delete a line.'
+            : `Say whether it needs all of ${join.sources.map(named).join(', ')}.`,
         ],
       },
     rival !== undefined && {

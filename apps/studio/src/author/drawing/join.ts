@@ -5,6 +5,7 @@ import {
   type Formula,
   NEVER,
   type NodeId,
+  outvotedOf,
 } from '@stormglass/core';
 import type { Card, Line } from '../../base/blocks/drawing.ts';
 import type { Command } from '../../base/document/command.ts';
@@ -16,9 +17,12 @@ import type { Sketch } from './sketch.ts';
 export interface Join {
   /** `undefined` until its author has chosen. It then runs as with `or`. */
   readonly chosen: 'and' | 'or' | undefined;
+  /** Whether its author must choose: not yet done, or later lines have made a join that saving refuses. */
+  readonly isOpen: boolean;
   /** The cards whose lines it is about. */
   readonly sources: readonly string[];
-  readonly and: readonly Command[];
+  /** `undefined` if `required` cannot express it for these lines. */
+  readonly and: readonly Command[] | undefined;
   readonly or: readonly Command[];
 }
 
@@ -28,7 +32,34 @@ const require = (edge: DagEdge, required: boolean | undefined): Command => ({
   required,
 });
 
-/** `undefined` unless two lines can arrive together, and one of them also alone. */
+/**
+ * With `and`, a card needs each line, or else a line that excludes it, as No excludes Yes. A node has only
+ * one group of alternatives besides its required edges, and any edge of that group is enough. So there are no
+ * commands if the group would let the card run in other runs than those, if no line is left to require, or
+ * if the card could never run.
+ */
+function andCommands({ possible }: Sketch, edges: readonly DagEdge[]): Command[] | undefined {
+  const { formulas, takesAny } = possible;
+  const choiceOf = (edge: DagEdge) =>
+    edges.filter((other) => other === edge || possible.areExclusive(edge, other));
+  const alternatives = edges.filter((edge) => choiceOf(edge).length > 1);
+  if (alternatives.length === edges.length) return undefined;
+  const required = edges.filter((edge) => !alternatives.includes(edge));
+  const written = formulas.all([
+    ...required.map(possible.taken),
+    ...(alternatives.length > 0 ? [takesAny(alternatives)] : []),
+  ]);
+  const isOutvoted = (edge: DagEdge) =>
+    formulas.and(written, formulas.not(takesAny(choiceOf(edge)))) !== NEVER;
+  if ((written === NEVER || alternatives.some(isOutvoted)) && !formulas.isExhausted)
+    return undefined;
+  return edges.map((edge) => require(edge, required.includes(edge) ? true : undefined));
+}
+
+/**
+ * `undefined` unless two lines can arrive together, and one of them also alone, or the card needs lines that
+ * never arrive together.
+ */
 export function joinOf(sketch: Sketch, card: Card): Join | undefined {
   const edges = sketch.drawing.precedence
     .linesInto(card.entry)
@@ -38,16 +69,22 @@ export function joinOf(sketch: Sketch, card: Card): Join | undefined {
   const { formulas, taken } = possible;
   const differ = (a: DagEdge, b: DagEdge) =>
     taken(a) !== taken(b) && formulas.and(taken(a), taken(b)) !== NEVER;
-  if (!edges.some((edge) => edges.some((other) => differ(edge, other)))) return undefined;
-  // Of lines that exclude each other, such as those of Yes and No, one is enough also with `and`.
-  const isAlternative = (edge: DagEdge) =>
-    edges.some((other) => other !== edge && possible.areExclusive(edge, other));
   const isAnd = edges.some(({ required }) => required === true);
   const isOr = edges.every(({ required }) => required === false);
+  const neverRuns =
+    isAnd &&
+    possible.runs(card.entry) === NEVER &&
+    edges.every((edge) => edge.required !== true || taken(edge) !== NEVER);
+  if (!neverRuns && !edges.some((edge) => edges.some((other) => differ(edge, other))))
+    return undefined;
+  const isRefused =
+    (neverRuns || edges.some((edge) => outvotedOf(possible, edge) !== undefined)) &&
+    !formulas.isExhausted;
   return {
     chosen: isAnd ? 'and' : isOr ? 'or' : undefined,
+    isOpen: !(isAnd || isOr) || isRefused,
     sources: [...new Set(edges.map(({ from }) => sketch.drawing.ownerOf.get(from) ?? from))],
-    and: edges.map((edge) => require(edge, isAlternative(edge) ? undefined : true)),
+    and: andCommands(sketch, edges),
     or: edges.map((edge) => require(edge, false)),
   };
 }

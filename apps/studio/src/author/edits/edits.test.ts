@@ -1,4 +1,5 @@
 import { triggerDetail } from '@stormglass/contract';
+import { edgeWarningsOf } from '@stormglass/core';
 import { describe, expect, test } from 'vitest';
 import { FAILED } from '../../base/blocks/outcomes.ts';
 import { partsText } from '../../base/blocks/parts.ts';
@@ -149,6 +150,48 @@ test('two lines that can arrive together, and one alone, ask for and or or', () 
       .edges.filter(({ to }) => to === 'pay')
       .map(({ required }) => required),
   ).toEqual([true, true]);
+});
+
+describe('a join that the server would refuse', () => {
+  const joinAtPay = ({ sketch }: Drawer) => joinOf(sketch, sketch.card('pay'));
+  const faultsIn = ({ faults }: Drawer) => faults.filter((fault) => !fault.endsWith('outcome'));
+  const refusalsOf = ({ sketch }: Drawer) =>
+    edgeWarningsOf(toDagBody(sketch.document), () => undefined).map(({ id }) => id);
+
+  test('and is not offered if one of the alternatives could outvote another', () => {
+    const drawer = drawn(['big', BIG], ['huge', BIG, 'big Yes'], ['pay', post()]);
+    for (const way of ['big Yes', 'big No', 'huge No']) drawer.connect(way, 'pay');
+    expect(faultsIn(drawer)).toEqual(['pay join']);
+    const { and, or } = joinAtPay(drawer);
+    drawer.edit(and ?? or);
+    expect([faultsIn(drawer), refusalsOf(drawer), and]).toEqual([[], [], undefined]);
+  });
+
+  test('and is offered beside Yes and No, and asked again when a later line could outvote them', () => {
+    const drawer = drawn(['big', BIG], ['huge', BIG], ['pay', post()]);
+    for (const way of ['big Yes', 'big No']) drawer.connect(way, 'pay');
+    drawer.edit(joinAtPay(drawer).and);
+    expect([faultsIn(drawer), refusalsOf(drawer)]).toEqual([[], []]);
+    drawer.connect('huge Yes', 'pay');
+    expect([faultsIn(drawer), refusalsOf(drawer)]).toEqual([['pay join'], ['outvoted-edge']]);
+    drawer.edit(joinAtPay(drawer).and);
+    expect([faultsIn(drawer), refusalsOf(drawer)]).toEqual([[], []]);
+  });
+
+  test.each([undefined, 'big Yes'])(
+    'and is asked again when an earlier join makes its lines exclude each other (after %s)',
+    (after) => {
+      const drawer = drawn(['big', BIG], ['log', post()], ['pay', post(), after]);
+      for (const way of ['big Yes', 'log']) drawer.connect(way, 'pay');
+      drawer.edit(joinAtPay(drawer).and);
+      drawer.connect('big No', 'log');
+      drawer.edit(joinOf(drawer.sketch, drawer.sketch.card('log')).and);
+      expect([faultsIn(drawer), refusalsOf(drawer)]).toEqual([['pay join'], ['never-runs']]);
+      const { and, or } = joinAtPay(drawer);
+      drawer.edit(and ?? or);
+      expect([faultsIn(drawer), refusalsOf(drawer)]).toEqual([[], []]);
+    },
+  );
 });
 
 test('the Responds give the response, have no way out, and two that can both run are amber', () => {

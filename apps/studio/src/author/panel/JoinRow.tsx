@@ -23,18 +23,24 @@ export function JoinRow({ card }: { readonly card: Card }) {
     { id: 'or', label: 'or: one is enough' },
     { id: 'and', label: 'and: it needs all' },
   ] as const;
+  const value = isOpen ? undefined : (chosen ?? 'or');
   const actions = (
     <Segments
       label="Runs after"
-      choices={choices}
-      value={isOpen ? undefined : (chosen ?? 'or')}
-      onChange={(word) => performGesture(`Choose “${word}” at ${card.id}`, ...join[word])}
+      choices={choices.filter(({ id }) => join[id] !== undefined || id === value)}
+      value={value}
+      onChange={(word) => {
+        const commands = join[word];
+        if (commands !== undefined) performGesture(`Choose “${word}” at ${card.id}`, ...commands);
+      }}
     />
   );
   return (
     <div ref={box} data-testid="join">
       <PanelNotice asks={isOpen} actions={actions}>
         <b>It comes after {namesText(names)}.</b> One of these lines can also arrive alone.
+        {join.and === undefined &&
+          ' It cannot need all of them, because of those that exclude each other.'}
       </PanelNotice>
     </div>
   );

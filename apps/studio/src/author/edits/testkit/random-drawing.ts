@@ -138,7 +138,8 @@ export function drawLines(draws: readonly number[], hasFunctions: boolean) {
       drawer.edit(connectCommands(drawer.sketch, way(), pick(cards()).id));
   }
   for (const card of cards()) {
-    drawer.edit(joinOf(drawer.sketch, card)?.[pick(['and', 'or'] as const)] ?? []);
+    const join = joinOf(drawer.sketch, card);
+    if (join !== undefined) drawer.edit(pick([join.and ?? join.or, join.or]));
     for (const outcome of card.outcomes)
       if (outcome.isOpen) drawer.edit(acceptCommands(card.id, outcome));
   }
