@@ -102,7 +102,8 @@ export class Signals {
     const { timers } = this.#deps.invocations.scope;
     const isTaken = await within(timers, TAKEN_MS_MAX, taken);
     // Even a run that is waiting may be the wrong one: an undelivered note may resume or replace it first.
-    return isTaken ? this.#named.runToResume(address, key) : fail(STARTS_UNKNOWN);
+    if (!isTaken || this.#hasStoppedAccepting) return fail(STARTS_UNKNOWN);
+    return this.#named.runToResume(address, key);
   }
 
   /** Resolves when no signal is changing a run any more. Call after the scope has ended. */
@@ -142,6 +143,14 @@ export class Signals {
     if (isFirst) await tried;
   }
 
+  /**
+   * Whether the controller is handing over. It then no longer waits for earlier starts and signals, so a
+   * signal could miss its run or overtake another. The note stays in storage for the next controller.
+   */
+  get #hasStoppedAccepting(): boolean {
+    return this.#deps.invocations.scope.signal.aborted;
+  }
+
   #whenTaken(dag: string | undefined): Promise<void> {
     const { invocations, whenTaken } = this.#deps;
     return unlessAborted(invocations.scope.signal, whenTaken(dag), () => undefined);
@@ -172,6 +181,7 @@ export class Signals {
 
   async #try(note: SignalNote, cancelled: Cancelled, isInOrder: boolean): Promise<Try> {
     const { run, address, resume } = note;
+    if (this.#hasStoppedAccepting) return undefined;
     try {
       if (address === undefined)
         return await (resume

@@ -85,3 +85,24 @@ test.each(['1', '3'])(
       expect(JSON.parse(values.get(chatKeyOf(name, 0))!).heard).toEqual([...turns.keys()]);
   },
 );
+
+test.each([0, 30, 60])(
+  '[NAME1] a message reaches the start of its own commit, although the controller drains after %s ms',
+  async (atMs) => {
+    const drain: MachineFault = {
+      id: 'drain',
+      host: 'h1',
+      atMs,
+      kind: 'drain',
+      restartAfterMs: 500,
+    };
+    const draining = withNeedsOf({
+      ...FAULT_FREE_SCENARIO,
+      diskUs: { min: 30_000, max: 30_000 },
+      clients: [[{ ...step, movesAfter: undefined }]],
+      machines: { count: 3, leaseMs: 4_000, faults: [drain], hasServices: true },
+    });
+    const { history } = await runMachines('1', draining, { isStrict: false });
+    expect(violationsIn(history, draining)).toEqual([]);
+  },
+);
