@@ -148,14 +148,28 @@ export class ValidRequests {
   /** Ends the holds and drains the workers that a request has added. */
   async tidy({ method, path }: Operation): Promise<void> {
     if (method === 'PUT' && path.includes('/holds/'))
-      for (const space of ['main', 'class'])
-        for (const held of ['all', 'dags/used', 'functions/used'])
-          await this.#api.http.send('DELETE', `/api/v1/spaces/${space}/holds/${held}`);
+      for (const space of ['main', 'class']) await this.#endHolds(space);
     if (method === 'GET' || !path.includes('/workers')) return;
     const { workers } = await this.#api.cluster();
     const surplus = workers.filter(({ state }) => state !== 'draining').slice(2);
     for (const { id } of surplus)
       await this.#api.http.send('DELETE', `/api/v1/cluster/workers/${id}`);
+  }
+
+  /** An odd request may have put any DAG or function on hold, and its later calls would get 503. */
+  async #endHolds(space: string): Promise<void> {
+    const url = `/api/v1/spaces/${space}/holds`;
+    const { body } = await this.#api.http.get<{ holds?: { dag?: string; function?: string }[] }>(
+      url,
+    );
+    for (const hold of body.holds ?? []) {
+      const name = hold.dag ?? hold.function;
+      const kind = hold.dag === undefined ? 'functions' : 'dags';
+      await this.#api.http.send(
+        'DELETE',
+        `${url}/${name === undefined ? 'all' : `${kind}/${name}`}`,
+      );
+    }
   }
 
   #bodies(isFailing: boolean): Readonly<Record<string, object>> {
@@ -194,6 +208,7 @@ export class ValidRequests {
       'POST /functions/{name}/invocations': { arguments: { x }, ...options },
       'POST /dags/{name}/invocations': { arguments: { a: { x } }, ...options },
       'POST /dags/{name}/concurrent-invocations': { arguments: { a: { x } }, count: 2 },
+      'POST /dags/{name}/publishes/{id}/restore': isFailing ? { newest: '0' } : {},
       'POST /invocations/cancel': { ids: ['unknown'], status: 'suspended' },
       'POST /invocations/move': { dag: 'used', renamed: { a: 'b' }, dryRun: isFailing },
       'PATCH /invocations/{id}': { pinned: isFailing },
@@ -245,6 +260,7 @@ export class ValidRequests {
       await api.http.send('POST', '/api/v1/bundles', deploy);
     }
     if (!path.includes('{')) return {};
+    if (path.includes('/publishes/{id}')) return { name: 'used', id: '1' };
     if (path.endsWith('/artifact')) return { name: 'asking' };
     if (path.endsWith('/groups/{group}')) {
       await api.http.invokeFunction('used', { x: 'throw' });
