@@ -112,6 +112,16 @@ test('a key of another kind fails the merge itself, so that its Failed line is t
   expect(await valueOf('plain')).toBe(2);
 });
 
+test('the preview of such a merge has the message that a run gives to later blocks', async () => {
+  await unwrap(putKey(client, 'text', 'a'));
+  const drawer = new Drawer();
+  drawer.add('count', { ...BLANK_FORMS.merge, key: 'text' });
+  const preview = await drawer.play({ body: {} }, { kindOf: () => 'register' });
+  const { run } = await (await publish('mismatch-message', drawer))(1);
+  const { error } = await unwrap(getInvocation(client, run));
+  expect(error.detail).toContain(preview.cards.get('count').error.message);
+});
+
 test('a put on a key of another kind may fail only at the commit, and the preview says so', async () => {
   await api.putFunction(
     'tally',

@@ -1,5 +1,5 @@
 /** The methods of `cloud` that read and write keys, for the example. They record, and change nothing. */
-import type { CapsuleKind } from '@stormglass/core';
+import { type CapsuleKind, mismatchFailure } from '@stormglass/core';
 import type { FormCloud } from '../../base/blocks/code/scope.ts';
 import { isUnknown, type PreviewOperation, UNKNOWN } from '../../base/blocks/preview.ts';
 import { type ExampleKeys, joined, withWrites, writesAmong } from './example-keys.ts';
@@ -30,10 +30,12 @@ export function recordingStore(keys: ExampleKeys, operations: PreviewOperation[]
   function checkKind(key: unknown, kind: CapsuleKind): void {
     const held = isUnknown(key) ? undefined : current().kindOf?.(String(key));
     if (held === undefined || held === kind) return;
-    const message = `The key ${String(key)} holds ${KIND_NAMES[held]}, and cannot become ${KIND_NAMES[kind]}. Choose another key.`;
-    if (kind !== 'register') throw new TypeError(message);
+    // A Failed line can pass this message on, so it must be the one that a run has.
+    if (kind !== 'register')
+      throw new TypeError(mismatchFailure(String(key), { held, offered: kind }).detail);
     throw new PutMismatchError(
-      `${message} A run may notice this only at its commit, after the later nodes have run.`,
+      `The key ${String(key)} holds ${KIND_NAMES[held]}, and cannot become ${KIND_NAMES[kind]}. Choose another key. ` +
+        'A run may notice this only at its commit, after the later nodes have run.',
     );
   }
 
