@@ -113,7 +113,7 @@ export class ValidRequests {
       const { params, ...rest } = await this.of({ ...operation, path }, isFailing);
       // The resources are in `main`, so only requests that need none go to another space.
       const isSelfContained =
-        (!/\{|api-keys|rollback|move|blob/u.test(path) && rest.query === undefined) ||
+        (!/\{|api-keys|rollback|move|blob|replays/u.test(path) && rest.query === undefined) ||
         (operation.method === 'PUT' && !/dags|triggers|blobs|holds/u.test(path));
       return { params: { ...params, space: isSelfContained ? 'class' : 'main' }, ...rest };
     }
@@ -131,8 +131,16 @@ export class ValidRequests {
       await this.#api.http.request('PUT', `/api/v1/blobs/${sha256}`, sent);
       return { params: { sha256 } };
     }
+    if (operation.path.endsWith('/reach')) {
+      await this.#api.invokeFunction('used', { x: 1 });
+      return { params: {}, query: 'key=kept' };
+    }
     this.#count += 1;
     const params = await this.#paramsOf(operation, isFailing);
+    if (operation.path.endsWith('/comparison')) {
+      const other = await this.#paramsOf(operation, false);
+      return { params, query: `with=${other['id']}` };
+    }
     if (operation.requestBody === undefined) return { params };
     if (/\/lessons(?:\/\{id\})?$/u.test(operation.path) && !this.#uploaded.has(operation.path)) {
       this.#uploaded.add(operation.path);
@@ -222,7 +230,14 @@ export class ValidRequests {
         stormglass: 1,
         functions: [{ name: 'bundled', source, language: 'typescript' }],
         dags: [{ name: 'bundled', nodes: [{ id: 'a', function: 'bundled' }] }],
-        triggers: [{ name: 'bundled', dag: 'bundled', schedule: { cron: '@yearly' } }],
+        triggers: [
+          {
+            name: 'bundled',
+            dag: 'bundled',
+            schedule: { cron: '@yearly' },
+            arguments: { a: { x: 1 } },
+          },
+        ],
         data: [{ key: 'bundled', kind: 'set', value: [1] }],
         onConflict: 'replace',
       },
@@ -231,7 +246,7 @@ export class ValidRequests {
       'POST /count': { prefix: 'k', where: { $key: { lt: 'l' } }, limit: 2 },
       'POST /key-summaries': { keys: ['kept', 'absent'] },
       'POST /key-lookups': { keys: [{ key: 'kept' }, { key: 'kept', etag: 'replaced' }] },
-      'POST /replays': { of: ['dags/composition'], last: 2 },
+      'POST /replays': { of: ['dags/used'], last: 2 },
       'POST /examples/{id}/install': { restoreKeys: true },
       'POST /sign-in': { secret: 'secret', name: 'Kim' },
       ...CLASS_BODIES,
