@@ -125,6 +125,7 @@ function read(cluster: TestCluster, id: CacheId, key: Key, session: Session): Ou
             : recordRead(session, { key, capsule, self: id, closure });
         return { session: after, decision, ...counts };
       }
+      case 'fail':
       case 'restart':
         return { session, decision, ...counts };
       case 'fetch-upstream': {
