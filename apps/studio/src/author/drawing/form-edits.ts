@@ -246,7 +246,11 @@ export function portFieldCommands(
       ? hasDefault(node, port) ||
         sketch.callees?.get(calleeKey(node))?.optional.includes(port) === true
       : port === 'question';
-  if (!isOptional && sketch.mayRunWithout(node.id, { node: from, isError }))
+  const isFilled = precedence.linesInto(node.id).some((edge) => edge.parameter === port);
+  const emptying = isFilled ? emptyPort(sketch, node.id, port) : [];
+  // A needed port skips its node when its old field is missing, which would hide those runs from this check.
+  const emptied = isFilled ? sketch.after(emptying) : sketch;
+  if (!isOptional && emptied.mayRunWithout(node.id, { node: from, isError }))
     return (
       `${id} can run without ${from}, and ${port} needs a value. Give it a fixed value for ` +
       'that case first.'
@@ -255,11 +259,8 @@ export function portFieldCommands(
   const ordering = lines.some(({ parameter }) => parameter === undefined)
     ? []
     : lines.map(withoutPort);
-  const emptied =
-    lines.some((edge) => edge.parameter === port) ||
-    [...portChips].some((edge) => edge.to === node.id && edge.parameter === port);
   return [
-    ...(emptied ? emptyPort(sketch, node.id, port) : []),
+    ...emptying,
     ...drawCommands([
       ...new Map(ordering.map((edge) => [edgeKey(edge), edge])).values(),
       { ...brought, parameter: port, ...value },

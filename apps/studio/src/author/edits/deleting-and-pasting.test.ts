@@ -8,6 +8,7 @@ import { currentDocument } from '../../base/document/undo-history.ts';
 import { removeReceiverCommands, renameCommands } from '../drawing/card-edits.ts';
 import { portFieldCommands, portFieldsOf } from '../drawing/form-edits.ts';
 import { joinOf } from '../drawing/join.ts';
+import { connectCommands } from '../drawing/line-edits.ts';
 import { BLANK_FORMS } from './testkit/blank-forms.ts';
 import { Drawer } from './testkit/drawer.ts';
 
@@ -102,6 +103,24 @@ describe('a chip in a port', () => {
     expect(faultsOf(drawer)).toEqual([]);
     drawer.connect('ok No', 'f');
     expect(faultsOf(drawer)).toEqual(['f or-else']);
+  });
+
+  test('that is needed and may be missing gives way only to a field that is always there', () => {
+    const drawer = drawn(
+      ['pay', put()],
+      ['log', put(), 'pay'],
+      ['f', { function: 'needs' }, 'log'],
+    );
+    const choose = (path: string) =>
+      drawer.edit(portFieldCommands(drawer.sketch, 'f', 'x', field(path)));
+    choose('pay');
+    drawer.edit(connectCommands(drawer.sketch, { from: 'pay', output: FAILED }, 'f'));
+    expect(faultsOf(drawer)).toEqual(['f or-else']);
+    expect(choose('log')).toBe(
+      'f can run without log, and x needs a value. Give it a fixed value for that case first.',
+    );
+    expect(choose('request.id')).toBeUndefined();
+    expect(faultsOf(drawer)).toEqual([]);
   });
 
   test.each([
