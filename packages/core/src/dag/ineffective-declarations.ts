@@ -124,7 +124,7 @@ export const ineffectiveOfDag = (
     ...ineffective('two-shapes', detail),
     node,
   })),
-  ...unreadAnswersOf(dag, dagOf).map(({ node, detail }) => ({
+  ...unreadAnswersOf(dag, signatureOf, dagOf).map(({ node, detail }) => ({
     ...ineffective('unread-answer', detail),
     node,
   })),

@@ -85,7 +85,19 @@ test.each([
   [YES_NO, { when: 'timeout' }, 0],
   [{ wait: { answer: ['seen'] } }, {}, 0],
 ])('behind %j, the edge %j leaves %i answers unread', (node, edge, count) => {
-  expect(unreadAnswersOf(dagWith(node, edge), dagOf)).toHaveLength(count);
+  expect(unreadAnswersOf(dagWith(node, edge), signaturesOf(functionOf, dagOf), dagOf)).toHaveLength(
+    count,
+  );
+});
+
+test.each([
+  ['timeout', 0],
+  ['error', 0],
+  [undefined, 1],
+])('a node that gets the question and comes after %s leaves %i answers unread', (when, count) => {
+  const question = { parameter: 'x', value: 'result.question', required: false };
+  const dag = dagWith(YES_NO, question, { when });
+  expect(unreadAnswersOf(dag, signaturesOf(functionOf, dagOf), dagOf)).toHaveLength(count);
 });
 
 test('a timeout and an answer are alternatives, so no warning asks for "required"', () => {

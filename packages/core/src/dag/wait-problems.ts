@@ -4,7 +4,7 @@
  */
 import { isErrorEdge, isTimeoutEdge, parseCondition } from './condition.ts';
 import { type DagShape, sinksOf } from './dag-shape.ts';
-import type { DagNode, DagProblem } from './dag.ts';
+import type { DagEdge, DagNode, DagProblem } from './dag.ts';
 import {
   answerFieldOf,
   type AnswerSubject,
@@ -13,7 +13,9 @@ import {
 } from './declared-answer.ts';
 import type { NodeWarning } from './edge-warnings.ts';
 import { FLOW_LIMITS } from './flow-limits.ts';
-import type { DagOf } from './signature.ts';
+import { NEVER } from './formulas.ts';
+import { PossibleRuns } from './possible-runs.ts';
+import type { DagOf, SignatureOf } from './signature.ts';
 import { resultPathsIn } from './wait-answers.ts';
 
 /** The wait that gives the result of one call of this node: the node, or the only sink of its sub-DAG. */
@@ -87,9 +89,22 @@ export function waitProblems(dag: DagShape, dagOf: DagOf): readonly DagProblem[]
  * what Yes does.
  * @param dag is valid
  */
-export function unreadAnswersOf(dag: DagShape, dagOf: DagOf): readonly NodeWarning[] {
+export function unreadAnswersOf(
+  dag: DagShape,
+  signatureOf: SignatureOf,
+  dagOf: DagOf,
+): readonly NodeWarning[] {
   const edgesFrom = Map.groupBy(dag.edges, ({ from }) => from);
   const waitOf = waitsBehind(dag, dagOf);
+  let possible: PossibleRuns | undefined;
+  // An edge may bring a value to a node that runs only if the wait times out or fails.
+  const leadsOn = (edge: DagEdge): boolean => {
+    possible ??= new PossibleRuns(dag, signatureOf);
+    const { formulas } = possible;
+    const taken = possible.taken(edge);
+    const isExcluded = taken !== NEVER && formulas.and(taken, possible.runs(edge.to)) === NEVER;
+    return !isExcluded || formulas.isExhausted;
+  };
   return dag.nodes.flatMap((node) => {
     const { id } = node;
     const answer = waitOf(node)?.answer;
@@ -106,7 +121,9 @@ export function unreadAnswersOf(dag: DagShape, dagOf: DagOf): readonly NodeWarni
         ({ when, parameter, value = 'result' }) =>
           reads(when, isList) || (parameter !== undefined && reads(value, isList)),
       );
-    const detail = `Nothing reads the answer of ${id}, so ${onward[0]?.to} runs after every answer.`;
-    return isRead ? [] : { node: id, detail };
+    const next = isRead ? undefined : onward.find(leadsOn);
+    if (next === undefined) return [];
+    const detail = `Nothing reads the answer of ${id}, so ${next.to} runs after every answer.`;
+    return { node: id, detail };
   });
 }
