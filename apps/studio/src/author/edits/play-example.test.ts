@@ -4,7 +4,9 @@ import { dataValue } from '../../base/document/form-values.ts';
 import { ORDERED_FORMS } from '../../base/blocks/code/order.ts';
 import { Drawer } from './testkit/drawer.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
-import { readable, TIMED_OUT } from '../../base/blocks/preview.ts';
+import { callerGetsOf } from '../example/use-caller-gets.ts';
+import { joinOf } from '../drawing/join.ts';
+import { readable, TIMED_OUT, UNKNOWN } from '../../base/blocks/preview.ts';
 
 const field = (name: string, reading = {}) => ({ $field: `request.${name}`, ...reading });
 const BODY = {
@@ -243,6 +245,48 @@ test('a field of the request that does not fit takes no line from Failed', async
   const failed = { kind: 'after', from: 'mail', output: FAILED };
   drawer.add('bounced', { block: 'put', key: 'bounced', value: 1 }, failed);
   expect(await sentence(drawer, { name: [] })).toContain('This example fails at mail.');
+});
+
+/** `load` fails, and `note` needs both that failure and the way `other`. */
+function failureIntoJoin(first: object, other: string) {
+  const drawer = new Drawer();
+  const pages = { by: 'link', items: ['n'], next: ['next'], atMost: 2 };
+  drawer.add('load', { block: 'request', method: 'GET', url: URL, pages });
+  drawer.add('first', first);
+  const failed = { kind: 'after', from: 'load', output: FAILED };
+  drawer.add('note', { block: 'put', key: 'note', value: 1 }, failed);
+  drawer.connect(other, 'note');
+  drawer.edit(joinOf(drawer.sketch, drawer.sketch.card('note')).and);
+  drawer.add('answer', { block: 'respond', status: 201, body: {} }, 'note');
+  return drawer;
+}
+
+const ifBig = (left: object) => ({
+  block: 'if',
+  match: 'all',
+  conditions: [{ left, test: '>', right: 5 }],
+});
+const FAILS = 'This example fails at load. Page 1 has no list in n.';
+
+test.each([
+  ['runs', ifBig(field('big')), 'first Yes', 'and responds 201.', 201],
+  ['is skipped', ifBig(field('big')), 'first No', FAILS, 500],
+  ['is skipped after a wait', { wait: { answer: 'yes-no' } }, 'first No', FAILS, 202],
+  [
+    'may run',
+    ifBig(field('open')),
+    'first Yes',
+    'Whether the failure of load is handled is not known yet.',
+    undefined,
+  ],
+])('the example fails unless the card behind Failed runs: it %s', async (...row) => {
+  const [, first, other, words, status] = row;
+  const drawer = failureIntoJoin(first, other);
+  const body = { big: 9, open: UNKNOWN };
+  const known = (card: string) => (card === 'load' ? { result: { n: 4 } } : undefined);
+  expect(await sentence(drawer, body, { known })).toContain(words);
+  const preview = await drawer.play({ body }, { known });
+  expect(callerGetsOf(drawer.sketch, preview, undefined).status).toBe(status);
 });
 
 test('the headline names the operations in the order of the drawing', async () => {

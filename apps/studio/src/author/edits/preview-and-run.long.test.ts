@@ -29,6 +29,7 @@ import {
 } from './testkit/random-drawing.ts';
 import { startRecordingService } from '../library/testkit/recording-service.ts';
 import { exampleWordsOf } from '../example/example-words.ts';
+import { callerGetsOf } from '../example/use-caller-gets.ts';
 import { hasUnknown } from '../../base/blocks/preview.ts';
 import { withWrites, writesAmong } from '../example/example-keys.ts';
 import { cases } from './testkit/cases.ts';
@@ -121,6 +122,10 @@ test('a run does what its preview has shown', async () => {
       const errors = running.flatMap(([, { error }]) => error ?? []);
       if (failing !== undefined && errors.length === 1 && response.status !== 202)
         expect(response.status).toBe(errors[0].isOfCaller === true ? 400 : 500);
+      const { status } = callerGetsOf(drawer.sketch, preview, http);
+      // Of two failures side by side, either may come first.
+      if (status !== undefined && (failing === undefined || errors.length === 1))
+        expect(response.status, 'the status that the caller gets').toBe(status);
       // A failure ends the nodes beside it at any moment.
       if (failing !== undefined) return;
       const sent = operations.filter((operation) => operation.kind === 'request');

@@ -16,6 +16,7 @@ import {
   readable,
 } from '../../base/blocks/preview.ts';
 import { stayingOf } from './shown-item.ts';
+import { handlingOf } from './failures.ts';
 import { isWrite } from './example-keys.ts';
 import { levelOf } from '../../base/document/document.ts';
 
@@ -136,12 +137,7 @@ export function exampleWordsOf(
     return card === undefined || card.box !== undefined ? [] : { card, ...cardPreview };
   });
   const running = played.filter(({ way }) => way === 'runs');
-  const isHandled = ({ outcomes }: Card, taken: ReadonlySet<string>) =>
-    outcomes.some(({ id, end }) => end === undefined && taken.has(id));
-  const failed = running.find(
-    ({ card, error, taken }) =>
-      error !== undefined && (error.mayShowAtCommit === true || !isHandled(card, taken)),
-  );
+  const failed = running.find(({ card }) => handlingOf(preview, card.id) === 'unhandled');
   if (failed?.error !== undefined)
     return {
       lead: `This example fails at ${failed.card.id}.`,
@@ -195,7 +191,11 @@ export function exampleWordsOf(
     ...(typeof status !== 'number' || waits ? [] : [`responds ${status}`]),
   ];
   const open = played.find(({ way }) => way === 'maybe');
-  const doubt = open === undefined ? '' : ` Whether ${open.card.id} runs is not known yet.`;
+  const atRisk = running.find(({ card }) => handlingOf(preview, card.id) === 'unknown');
+  const question = atRisk
+    ? `the failure of ${atRisk.card.id} is handled`
+    : open && `${open.card.id} runs`;
+  const doubt = question === undefined ? '' : ` Whether ${question} is not known yet.`;
   const race =
     lostUpdateWarnings(sketch).length > 0 ||
     mayLoseUpdate(
@@ -205,9 +205,7 @@ export function exampleWordsOf(
       ? ' Unless the level is Serializable, two concurrent runs can lose an update.'
       : '';
   const none =
-    open === undefined
-      ? 'sends and puts nothing.'
-      : `cannot tell yet whether ${open.card.id} runs.`;
+    question === undefined ? 'sends and puts nothing.' : `cannot tell yet whether ${question}.`;
   return {
     lead: 'This example',
     rest: clauses.length === 0 ? `${none}${race}` : `${LIST.format(clauses)}.${doubt}${race}`,

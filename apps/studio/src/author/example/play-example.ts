@@ -174,6 +174,7 @@ class Play {
       way,
       shown: this.#example.shown.get(card.id),
       taken: this.end(card.id, way, played, card),
+      ...(played.error && { handlers: this.#handlersOf(card.id) }),
     };
     this.cards.set(card.id, preview);
     const item = shownItemOf(this, card.id);
@@ -187,6 +188,12 @@ class Play {
               way: way === 'skipped' || item?.stays === false ? 'skipped' : 'maybe',
             },
       );
+  }
+
+  #handlersOf(node: NodeId): string[] {
+    return (this.#from.get(node) ?? [])
+      .filter((edge) => isErrorEdge(edge) && this.#ways.get(edge) !== 'skipped')
+      .flatMap(({ to }) => this.#sketch.drawing.ownerOf.get(to) ?? []);
   }
 
   #wayOf(node: NodeId): Way {

@@ -1,12 +1,13 @@
 /** The status with which an endpoint will answer the current example. */
 import type { HttpTrigger } from '@stormglass/contract';
-import { isErrorEdge, sinksOf } from '@stormglass/core';
+import { sinksOf } from '@stormglass/core';
 import { useShallow } from 'zustand/shallow';
-import { START } from '../../base/blocks/drawing.ts';
+import { type Card, START } from '../../base/blocks/drawing.ts';
 import type { Preview } from '../../base/blocks/preview.ts';
 import type { Sketch } from '../drawing/sketch.ts';
 import { useSketch } from '../drawing/use-drawing.ts';
 import { usePlayed } from './example-store.ts';
+import { handlingOf } from './failures.ts';
 
 export interface CallerGets {
   /** Absent if that depends on code, or on a value that the example does not know. */
@@ -15,8 +16,8 @@ export interface CallerGets {
   readonly reason: string;
 }
 
-function callerGetsOf(
-  { document, drawing: { cards } }: Sketch,
+export function callerGetsOf(
+  { document, drawing: { cards, cardById, precedence } }: Sketch,
   preview: Preview,
   http: HttpTrigger | undefined,
 ): CallerGets {
@@ -29,22 +30,27 @@ function callerGetsOf(
     return { status: 400, reason: ', since this example lacks a field' };
   if (runs.some(({ id }) => preview.cards.get(id)?.error?.mayShowAtCommit === true))
     return { status: undefined, reason: '' };
-  const stop = runs.find(
-    ({ id, kind, outcomes }) =>
-      kind === 'wait' ||
-      preview.cards.get(id)?.error?.isOfCaller === true ||
-      (preview.cards.get(id)?.error !== undefined &&
-        !outcomes.some(({ output, end }) => isErrorEdge(output) && end === undefined)),
-  );
-  if (stop?.kind === 'wait' && stop.node.wait?.timeoutMs !== 0)
-    return { status: 202, reason: ', since this example waits' };
-  if (stop !== undefined && stop.kind !== 'wait')
-    return preview.cards.get(stop.id)?.error?.isOfCaller === true
+  const waits = runs.filter(({ kind, node }) => kind === 'wait' && node.wait?.timeoutMs !== 0);
+  // A run suspends only when nothing else can run. It knows that a failure is not handled once it has
+  // skipped the handlers.
+  const showsBeforeWait = ({ id }: Card) =>
+    [id, ...(preview.cards.get(id)?.handlers ?? [])].every((one) => {
+      const before = precedence.before(cardById.get(one)?.entry ?? one);
+      return !waits.some((wait) => before.has(wait.id));
+    });
+  const early = runs.filter(showsBeforeWait);
+  const failed = early.find(({ id }) => handlingOf(preview, id) === 'unhandled');
+  if (failed !== undefined)
+    return preview.cards.get(failed.id)?.error?.isOfCaller === true
       ? { status: 400, reason: ', since a field of this example does not fit' }
       : { status: 500, reason: ', since this example fails' };
+  if (early.some(({ id }) => handlingOf(preview, id) === 'unknown'))
+    return { status: undefined, reason: '' };
+  if (waits.length > 0) return { status: 202, reason: ', since this example waits' };
+  const hasWait = runs.some(({ kind }) => kind === 'wait');
   const isOpen = maybe.some(({ id, kind }) => kind === 'wait' || respondWith?.includes(id));
   const responder = runs.find(({ id }) => respondWith?.includes(id));
-  if (isOpen || respondWith === undefined || stop !== undefined || runs.length === 0)
+  if (isOpen || respondWith === undefined || hasWait || runs.length === 0)
     return { status: undefined, reason: '' };
   if (responder === undefined) {
     const [sink = '', other] = sinksOf(document);

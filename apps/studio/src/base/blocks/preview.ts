@@ -96,6 +96,8 @@ export interface CardPreview {
   /** Where the result of a function, a request or a wait comes from. */
   readonly origin?: 'mock' | 'pasted' | 'tried' | 'run' | undefined;
   readonly error?: PreviewError | undefined;
+  /** The cards to which its error is passed. The failure is handled only if one of them runs. */
+  readonly handlers?: readonly string[];
   /** It is a wait that nobody answers in the example. */
   readonly isTimedOut?: boolean;
   /** The example passes it by, but a run that comes here would fail for this reason. */
