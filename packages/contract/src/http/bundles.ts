@@ -68,7 +68,10 @@ export const bundleBody = bundle.extend({
   project: z.string().min(1).max(214).optional(),
   /** The project replaces no other's definitions, and no other replaces its own. Needs `project`. */
   exclusive: z.boolean().optional(),
-  /** Tells apart the folders that have no project, so that each prunes only its own. Any text will do. */
+  /**
+   * Tells folders apart. Any text will do. Without `project`, each prunes only its own definitions. With it,
+   * replacing or pruning those of another folder needs `takeOver`.
+   */
   folder: z.string().max(64).optional(),
   /** Replaces other projects' definitions all the same. */
   takeOver: z.boolean().optional(),

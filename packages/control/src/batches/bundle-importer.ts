@@ -370,8 +370,8 @@ export class BundleImporter {
     );
     const named = gone.length === 0 ? undefined : { functions: [], dags: [], triggers: gone };
     const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : named;
-    const ofOtherFolder = await checkOtherFolder(this.#deps, removed, deployer);
-    if (ofOtherFolder !== undefined) return fail(ofOtherFolder);
+    const pruned = await checkOtherFolder(this.#deps, pathsOf(removed), deployer);
+    if (pruned !== undefined) return fail(pruned);
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
     // Check after planning, so that no save can slip in between, and before reporting the plan's errors,
     // which a conflict may have caused.
@@ -401,7 +401,10 @@ export class BundleImporter {
       removed,
     });
     if (refusal !== undefined) return fail(refusal);
-    const taken = body.deploy === true && checkTakeOver(planned.value.answer, deployer);
+    const taken =
+      body.deploy === true &&
+      (checkTakeOver(planned.value.answer, deployer) ??
+        (await checkOtherFolder(this.#deps, planned.value.answer.updated, deployer)));
     if (taken) return fail(taken);
     const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
     if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== undefined)) {

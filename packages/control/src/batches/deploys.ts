@@ -202,26 +202,36 @@ export async function pathsDeployedFrom(
 }
 
 /**
- * Refuses to prune what another folder has deployed under the same project name. A deploy names both its
+ * The names that another folder has deployed last under the same project name. A deploy names both its
  * project and its folder if unrelated folders may have that project name.
  */
+async function pathsOfOtherFolders(
+  deps: BatchDependencies,
+  { project, folder, takesOver }: Deployer,
+): Promise<ReadonlySet<string>> {
+  if (project === undefined || folder === undefined || takesOver === true) return new Set();
+  const folders = await foldersOfPaths(deps, project);
+  return new Set(folders.keys().filter((path) => (folders.get(path) ?? folder) !== folder));
+}
+
+/** Refuses a deploy that would replace or delete what another folder of its project name has deployed. */
 export async function checkOtherFolder(
   deps: BatchDependencies,
-  removed: Names | undefined,
-  { project, folder, takesOver }: Deployer,
+  changed: readonly string[],
+  deployer: Deployer,
 ): Promise<Failure | undefined> {
-  if (!removed || project === undefined || folder === undefined || takesOver === true)
-    return undefined;
-  const folders = await foldersOfPaths(deps, project);
-  const names = pathsOf(removed).filter((path) => (folders.get(path) ?? folder) !== folder);
+  const ofOthers = await pathsOfOtherFolders(deps, deployer);
+  const names = changed.filter((path) => ofOthers.has(path));
   if (names.length === 0) return undefined;
   return {
     type: 'names-taken',
     names,
     detail:
-      `Pruning would delete ${listOf(names)}, which another folder called ${project} has deployed, ` +
-      'so nothing has changed. If that is another service, give this one a "project" of its own in ' +
-      'stormglass.json. If it is the same, deploy with --take-over ("takeOver" in a bundle).',
+      `The deploy would replace or delete ${listOf(names)}, which another folder called ` +
+      `${deployer.project} has deployed, so nothing has changed. If that is another service, give this ` +
+      'one a "project" of its own in stormglass.json. If it is the same service, deploy with --take-over ' +
+      '("takeOver" in a bundle). With a "project" that differs from the name of the folder, that is ' +
+      'needed only once, and then every copy of the folder can deploy.',
   };
 }
 
@@ -264,7 +274,13 @@ export async function historyOfDeploy(
   // If a deploy's record does not list its indexes, assume that it had all existing indexes.
   const indexesBefore =
     last && (last.deploy.indexes ?? (await deps.cluster.gateway.indexes.list()));
-  const namesIn = (list: keyof Names) => [...namesOf(drafts[list]), ...(removed?.[list] ?? [])];
+  // A definition that this folder only shares stays with the folder that has deployed it.
+  const ofOthers = await pathsOfOtherFolders(deps, deployer);
+  const shared = new Set(batch.answer.unchanged.filter((path) => ofOthers.has(path)));
+  const namesIn = (list: keyof Names) => [
+    ...namesOf(drafts[list]).filter((name) => !shared.has(`${list}/${name}`)),
+    ...(removed?.[list] ?? []),
+  ];
   const noted = (named: (name: string) => Definition | undefined) => (name: string) => {
     const before = named(name);
     return { name, before: before && referenceTo(before) };

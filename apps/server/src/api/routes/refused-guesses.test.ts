@@ -127,6 +127,39 @@ test('a prune is refused for names that another folder of the same project name 
   });
 });
 
+test('a folder replaces what another folder of the same project name has deployed only with takeOver', async () => {
+  await using shop = await start();
+  const deploy = (folder: string, content: number, more = {}) =>
+    shop.ask('POST', 'bundles', {
+      stormglass: 2,
+      deploy: true,
+      onConflict: 'replace',
+      project: 'api',
+      folder,
+      dags: [
+        { name: 'list', nodes: [{ id: `n${content}`, wait: {} }] },
+        { name: `of-${folder}`, nodes: [{ id: 'n', wait: {} }] },
+      ],
+      ...more,
+    });
+  const replaced = { updated: ['dags/list'] };
+  const refused = { type: 'names-taken', names: ['dags/list'] };
+  await deploy('a', 1);
+  expect(await deploy('b', 2)).toMatchObject(refused);
+  // Deploying equal content gives no claim to a name.
+  expect(await deploy('b', 1)).toMatchObject({ created: ['dags/of-b'] });
+  expect(await deploy('b', 2)).toMatchObject(refused);
+  expect(await shop.ask('GET', 'dags/list')).toMatchObject({ version: 1 });
+  expect(await deploy('a', 3)).toMatchObject(replaced);
+  expect(await deploy('b', 4, { takeOver: true })).toMatchObject(replaced);
+  expect(await deploy('b', 5)).toMatchObject(replaced);
+  expect(await deploy('a', 3)).toMatchObject(refused);
+  // The remedy for one service in several folders.
+  const named = { project: 'shop-api', folder: undefined };
+  expect(await deploy('a', 6, { ...named, takeOver: true })).toMatchObject(replaced);
+  expect(await deploy('b', 7, named)).toMatchObject(replaced);
+});
+
 test.each([
   [undefined, undefined],
   [true, 500],
