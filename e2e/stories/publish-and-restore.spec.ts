@@ -73,7 +73,11 @@ test('a run whose program cannot be loaded leaves the canvas at an edit of the c
   await studio.openDag('square');
   await studio.run();
   await studio.expectResult(36);
+  // Loading the source is no edit.
   await studio.selectNode('sq');
+  await studio.expectSource('export default (x) => x * x');
+  await idle(page);
+  await expect(page.getByTestId('provenance')).toBeVisible();
   await studio.typeSource('export default (x) => x + 100');
   await expect(page.getByTestId('provenance')).toBeHidden();
 });

@@ -14,7 +14,11 @@ import {
   getDocument,
   hasUnsavedChanges,
 } from '../../base/document/document-store.ts';
-import { functionStoreOf } from '../../base/document/function-store.ts';
+import {
+  type FunctionState,
+  functionStoreOf,
+  sameCode,
+} from '../../base/document/function-store.ts';
 import type { UndoHistory } from '../../base/document/undo-history.ts';
 import { whileBusy } from '../../base/ui/busy.ts';
 import { onExampleChange } from '../../author/example/examples.ts';
@@ -25,6 +29,15 @@ function isEdit(now: UndoHistory, before: UndoHistory): boolean {
   const gesture = now.done < before.done ? before.gestures[now.done] : now.gestures[now.done - 1];
   return gesture !== undefined && changesWhatRuns(gesture);
 }
+
+/** Whether a function of the drawing has other code. Loading the list or a source again changes none. */
+const changesShownCode = (now: FunctionState, before: FunctionState): boolean =>
+  before.functions !== undefined &&
+  getDocument().nodes.some(
+    ({ function: name = '' }) =>
+      !sameCode(now.drafts.get(name), before.drafts.get(name)) ||
+      now.functions?.get(name)?.version !== before.functions?.get(name)?.version,
+  );
 
 /** Whether a new run of a caller would have what the editor shows. */
 function showsPublished(backend: Backend): boolean {
@@ -89,9 +102,9 @@ export function useRunUntilEdit(): InvocationStatus | undefined {
         )
           void compare();
       }),
-      functionStoreOf(backend).subscribe(({ drafts, functions }, before) => {
-        if (drafts === before.drafts && functions === before.functions) return;
-        if (before.functions !== undefined) editedBeside = runs.state.getState().invocation;
+      functionStoreOf(backend).subscribe((now, before) => {
+        if (now.drafts === before.drafts && now.functions === before.functions) return;
+        if (changesShownCode(now, before)) editedBeside = runs.state.getState().invocation;
         void compare();
       }),
       runs.state.subscribe(({ invocation }, before) => {
