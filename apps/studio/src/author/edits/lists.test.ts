@@ -214,3 +214,12 @@ test.each([
   const drawer = boxWith({ ...ONLY_NEW, by: { $text: parts } }, POST);
   expect(warningOf(drawer, 'joined-fields')?.severity).toBe(severity);
 });
+
+test('in a box, the example shows the last result of a request that reads all pages', async () => {
+  const pages = { by: 'link', next: ['next'], items: ['data'], atMost: 20 };
+  const drawer = boxWith({}, { block: 'request', method: 'GET', url: 'https://a.example/', pages });
+  const result = { items: [1, 2], pages: 2 };
+  const known = (card: string) => (card === 'step0' ? { result, origin: 'mock' } : undefined);
+  const { items } = (await drawer.play({ body: {} }, { known })).cards.get('all');
+  expect(items[0].row.get('step0').result).toEqual(result);
+});

@@ -7,6 +7,7 @@ import { countOf } from '../../base/blocks/kinds/each/run-count.ts';
 import { listOf } from '../../base/blocks/kinds/each/run.ts';
 import {
   errorOf,
+  isOfAllPages,
   knownForm,
   playConditions,
   playForm,
@@ -61,7 +62,15 @@ async function playItem(
       return { row, end: UNKNOWN, isSure: node.continueOnError !== true };
     }
     const keys = withWrites(around, [...written, ...own]);
-    const played = await playForm(form, { ...around, ...keys, item, results, answer });
+    const isAnswerWhole = isOfAllPages({ result: answer, origin });
+    const played = await playForm(form, {
+      ...around,
+      ...keys,
+      item,
+      results,
+      answer,
+      isAnswerWhole,
+    });
     row.set(id, {
       ...NOTHING,
       ...played,

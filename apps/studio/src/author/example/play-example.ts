@@ -28,7 +28,7 @@ import checkedReceive from '../../base/blocks/code/checked-receive.ts';
 import { playParts } from '../../base/blocks/code/parts.ts';
 import { failureOnItsWay } from './passed-by.ts';
 import { playBox } from './play-box.ts';
-import { playForm, type PlayContext } from './play-form.ts';
+import { isOfAllPages, playForm, type PlayContext } from './play-form.ts';
 import {
   type CardPreview,
   hasUnknown,
@@ -117,13 +117,6 @@ function playWait(
   const first = answer === 'yes-no' ? { ok: true } : { choice: answer[0] };
   return { ...base, result: { ...(!isTimedOut && (isRecord(given) ? given : first)), question } };
 }
-
-/** The last run may have been before its request read all pages, and then its result is the first page. */
-const isOfAllPages = ({ origin, result }: Pick<CardPreview, 'result' | 'origin'>): boolean =>
-  origin === 'mock' ||
-  (origin !== 'pasted' &&
-    isRecord(result) &&
-    /^items,pages(?:,hasMore)?$/u.test(Object.keys(result).join()));
 
 class Play {
   readonly cards = new Map<string, CardPreview>();

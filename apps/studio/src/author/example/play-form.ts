@@ -18,10 +18,12 @@ import {
   type SlotPath,
   slotsOf,
 } from '../../base/document/forms.ts';
+import { isRecord } from '../../base/document/stored-document.ts';
 import { holds, sidesOf } from '../../base/blocks/code/conditions.ts';
 import { refusalIn } from '../../base/blocks/code/refusals.ts';
 import type { FormCloud, Scope, Sender } from '../../base/blocks/code/scope.ts';
 import {
+  type CardPreview,
   type PreviewOperation,
   hasUnknown,
   isUnknown,
@@ -164,6 +166,13 @@ const withUnknownMerge = (played: PlayedForm): PlayedForm => ({
     operation.kind === 'merge' ? { ...operation, offered: UNKNOWN, value: UNKNOWN } : operation,
   ),
 });
+
+/** The last run may have been before its request read all pages, and then its result is the first page. */
+export const isOfAllPages = ({ origin, result }: Pick<CardPreview, 'result' | 'origin'>): boolean =>
+  origin === 'mock' ||
+  (origin !== 'pasted' &&
+    isRecord(result) &&
+    /^items,pages(?:,hasMore)?$/u.test(Object.keys(result).join()));
 
 /** The answer in the example is the first page, or else the result that the block gave in the last run. */
 async function playPages(
