@@ -6,6 +6,7 @@ import { type DagEdge, NEVER } from '@stormglass/core';
 import { type Card, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import { continues, type Outcome } from '../../base/blocks/outcomes.ts';
+import { noResultText } from '../../base/document/field-edges.ts';
 import {
   type Chip,
   type FieldChip,
@@ -85,6 +86,8 @@ function chipFault(sketch: Sketch, card: Card, chip: Chip, at: SlotPath): Found 
       : lost(`${node} comes later in the box.`);
   if (!drawing.ownerOf.has(node)) return lost('Its source no longer exists. Choose another field.');
   if (!card.isReached) return undefined;
+  if (!isError && drawing.precedence.bringsNoResult(node, card.entry))
+    return lost(noResultText(node, card.id));
   if (drawing.precedence.edgeOfField(node, isError, card.entry) === undefined)
     return lost(`${node} does not come before ${card.id}${isError ? ' by Failed' : ''}.`);
   const { form } = card;
@@ -176,14 +179,16 @@ function formFaults(sketch: Sketch, card: Card, form: Form): Found[] {
   ];
 }
 
-function unfilledFaults({ document, program }: Sketch, { id, node, kind }: Card): Found[] {
+function unfilledFaults({ document, drawing, program }: Sketch, { id, node, kind }: Card): Found[] {
   const own = document.unfilled?.filter((one) => one.node === node.id && kind !== 'each') ?? [];
   return own.map(({ port, chip: edge }): Found => {
     const [row, chip] = [`port:${port}`, edge && chipOfEdge(edge)];
     if (edge === undefined || chip === undefined)
       return { kind: 'empty', row, headline: [MISSING, `Give ${id} its \`${port}\`.`] };
     const advice = document.places.has(edge.from)
-      ? `${edge.from} does not come before ${id}.`
+      ? !originOf(chip).isError && drawing.precedence.bringsNoResult(edge.from, node.id)
+        ? noResultText(edge.from, id)
+        : `${edge.from} does not come before ${id}.`
       : 'Its source no longer exists. Choose another field.';
     const { name } = chipNameOf(chip, program);
     return {

@@ -4,7 +4,7 @@ import type { Card } from '../../base/blocks/drawing.ts';
 import { calleeKey } from '../../base/document/callees.ts';
 import type { Command } from '../../base/document/command.ts';
 import { edgeKey, optionsOf } from '../../base/document/document.ts';
-import { sourcesOf } from '../../base/document/field-edges.ts';
+import { sourcesOf, noResultText } from '../../base/document/field-edges.ts';
 import { formCommand } from '../../base/document/form-command.ts';
 import {
   type FieldChip,
@@ -225,6 +225,7 @@ export function portFieldCommands(
   if (from === PARTS)
     return 'The query and the headers can be used only in blocks. Pass them on with Make a value.';
   const { precedence, portChips } = sketch.drawing;
+  if (!isError && precedence.bringsNoResult(from, node.id)) return noResultText(from, id);
   const brought = precedence.edgeOfField(from, isError, node.id);
   if (brought === undefined) return `${from} does not come before ${id}. Draw a line first.`;
   const path = names.reduce(

@@ -105,7 +105,7 @@ describe('a chip in a port', () => {
     expect(faultsOf(drawer)).toEqual(['f or-else']);
   });
 
-  test('that is needed and may be missing gives way only to a field that is always there', () => {
+  test('that may lack a required value can be replaced only by a field that is always there', () => {
     const drawer = drawn(
       ['pay', put()],
       ['log', put(), 'pay'],

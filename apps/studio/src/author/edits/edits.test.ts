@@ -139,6 +139,31 @@ test('a field of a node that may be skipped needs an or else, and one of a later
   ]);
 });
 
+test.each(['timeout', FAILED.when])(
+  'the answer to a wait is not offered to a node that only its `%s` line leads to',
+  async (when) => {
+    const drawer = drawn(['ask', APPROVAL]);
+    drawer.add('late', post({ ...field('ask.note'), else: 'none' }), {
+      kind: 'after',
+      from: 'ask',
+      output: { when },
+    });
+    const groupOfWait = async () =>
+      fieldGroupsOf(drawer.sketch, await drawer.play({ body: {} }), 'late').find(
+        ({ source }) => source === 'ask',
+      );
+    expect(await groupOfWait()).toMatchObject({
+      isUsable: false,
+      note: 'has no result on this path',
+      refusal: 'ask has no result on the path to late.',
+    });
+    expect(drawer.faults).toEqual(['late chip']);
+    drawer.connect('ask No', 'late');
+    expect(await groupOfWait()).toMatchObject({ isUsable: true });
+    expect(drawer.faults).toEqual([]);
+  },
+);
+
 test('two lines that can arrive together, and one alone, ask for and or or', () => {
   const drawer = drawn(['reserve', post()], ['ask', APPROVAL], ['pay', post(), 'reserve']);
   drawer.connect('ask Yes', 'pay');

@@ -276,7 +276,7 @@ test.each([
     'may run',
     ifBig(field('open')),
     'first Yes',
-    'Whether the failure of load is handled is not known yet.',
+    'It is not known yet whether the failure of load is handled.',
     undefined,
   ],
 ])('the example fails unless the card behind Failed runs: it %s', async (...row) => {

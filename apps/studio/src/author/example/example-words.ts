@@ -195,7 +195,7 @@ export function exampleWordsOf(
   const question = atRisk
     ? `the failure of ${atRisk.card.id} is handled`
     : open && `${open.card.id} runs`;
-  const doubt = question === undefined ? '' : ` Whether ${question} is not known yet.`;
+  const doubt = question === undefined ? '' : ` It is not known yet whether ${question}.`;
   const race =
     lostUpdateWarnings(sketch).length > 0 ||
     mayLoseUpdate(

@@ -3,6 +3,7 @@ import type { NodeId } from '@stormglass/core';
 import { type Card, hasFields, START } from '../../base/blocks/drawing.ts';
 import { chipNameOf } from '../../base/blocks/form-words.ts';
 import type { Look } from '../../base/blocks/looks.ts';
+import { noResultText } from '../../base/document/field-edges.ts';
 import {
   type Chip,
   chipAt,
@@ -49,8 +50,10 @@ export interface FieldGroup {
   readonly title: string;
   /** Such as `may be skipped`. */
   readonly note: string | undefined;
-  /** False for a grey group, whose card does not come before this one. */
+  /** False for a grey group, whose fields cannot reach this card. */
   readonly isUsable: boolean;
+  /** Why they cannot, if the group's card does come before this one. */
+  readonly refusal?: string | undefined;
   readonly fields: readonly Field[];
 }
 
@@ -218,12 +221,15 @@ export function fieldGroupsOf(
         : sketch.mayGiveNull(source.id)
           ? 'may time out'
           : 'may be skipped';
-    const note = isUsable ? (mayBeMissing ? absence : undefined) : 'is not before this node';
+    const hasNoResult = !isError && !row && drawing.precedence.bringsNoResult(source.id, entry);
+    const reason = hasNoResult ? 'has no result on this path' : 'is not before this node';
+    const note = isUsable ? (mayBeMissing ? absence : undefined) : reason;
     return {
       source: isError ? `${source.id}:error` : source.id,
       title: isError ? `The error of ${source.id}` : source.id,
       note,
       isUsable,
+      refusal: hasNoResult ? noResultText(source.id, id) : undefined,
       fields,
     };
   }

@@ -177,7 +177,9 @@ function Fields({ card, group }: { readonly card: Card; readonly group: FieldGro
           text={textOf(field)}
           depth={Math.max(0, field.depth - 1)}
           refusal={
-            isUsable ? undefined : `${title} does not come before ${card.id}. Draw a line first.`
+            isUsable
+              ? undefined
+              : (group.refusal ?? `${title} does not come before ${card.id}. Draw a line first.`)
           }
           isFirst={at === 0 && isUsable}
         />

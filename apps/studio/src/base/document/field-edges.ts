@@ -2,7 +2,13 @@
  * The edges that bring a block the fields of its chips. They follow from the forms and the lines, and only
  * ever come from a node that the lines put before the block. So a chip never changes what runs. Pure.
  */
-import { type DagEdge, type DagNode, isErrorEdge, type NodeId } from '@stormglass/core';
+import {
+  type DagEdge,
+  type DagNode,
+  isErrorEdge,
+  isTimeoutEdge,
+  type NodeId,
+} from '@stormglass/core';
 import { isFieldChip, originOf } from './form-values.ts';
 import { chipsInForm, FROM_PORTS, type StoredForm, storedFormOf } from './forms.ts';
 
@@ -73,11 +79,17 @@ export class Precedence {
     if (storedFormOf(this.#nodes.get(source))?.block === 'parts')
       return !isError && this.linesInto(node).length > 0 ? edge : undefined;
     const ways = this.#waysOut(source, node).filter((line) => isErrorEdge(line) === isError);
-    if (!isError) return ways.length > 0 ? edge : undefined;
+    // A timeout takes no other edge of its wait, so it brings no result.
+    if (!isError) return ways.every(isTimeoutEdge) ? undefined : edge;
     // A failure counts as handled if a node behind an error edge runs, so this edge must handle no further
     // one.
     const handling = ways.find((line) => line.to === node || this.#isEnough(line));
     return handling && { ...edge, when: handling.when };
+  }
+
+  /** Whether `source` comes before `node`, but only by lines that bring no result, such as *Failed*. */
+  bringsNoResult(source: NodeId, node: NodeId): boolean {
+    return this.before(node).has(source) && this.edgeOfField(source, false, node) === undefined;
   }
 
   /** Whether the line's node runs whenever the line is taken. */
@@ -90,6 +102,9 @@ export class Precedence {
     );
   }
 }
+
+export const noResultText = (source: string, card: string): string =>
+  `${source} has no result on the path to ${card}.`;
 
 /** An entry of a form's `from`. */
 export const sourceName = (node: NodeId, isError: boolean): string =>
