@@ -192,3 +192,20 @@ test('[CACHE46] an attempt whose lease has lapsed restarts, even if it asks only
     restart: { cause: expect.stringContaining('could not reach storage') },
   });
 });
+
+test('[CACHE46] the event of a hit lists the older version that the attempt has in its snapshot', () => {
+  const get = (keys: string[]) => ({ type: 'get', run: 0, keys, isBranch: false }) as const;
+  const steps: Step[] = [
+    get(['a']),
+    { type: 'push', key: 'b', needs: null },
+    { type: 'stabilise' },
+    get(['b', 'a']),
+  ];
+  const { emitted } = play(['serializable'], steps, correctedProtocol);
+  expect(
+    emitted.findLast(({ kind, key }) => kind === 'cache.read' && key === 'b').held,
+  ).toMatchObject([
+    { source: 'local', verdict: 'served' },
+    { source: 'snapshot', verdict: 'unused', version: { x: 1 } },
+  ]);
+});
