@@ -11,6 +11,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { drawingOf } from '../../base/blocks/drawing.ts';
 import { FAILED } from '../../base/blocks/outcomes.ts';
+import { faultsOf } from '../drawing/faults.ts';
 import { portFieldCommands } from '../drawing/form-edits.ts';
 import { connectCommands } from '../drawing/line-edits.ts';
 import type { Sketch } from '../drawing/sketch.ts';
@@ -104,6 +105,11 @@ test('no chip changes which nodes run after deleting and pasting, which may remo
         // A pasted card avoids the names that chips still have.
         if (ids.some((id) => bare.sketch.card(id) === undefined)) return;
         expect(drawer.lines).toEqual(bare.lines);
+        // The editor neither runs nor publishes a drawing in which a required port may lack its field.
+        if (
+          faultsOf(sketch).some(({ kind, row }) => kind === 'or-else' && row?.startsWith('port:'))
+        )
+          continue;
         for (const seed of SEEDS.slice(0, 4))
           expect(pathOf(sketch, sketch.document.edges, seed)).toEqual(
             pathOf(bare.sketch, bare.sketch.document.edges, seed),
