@@ -16,6 +16,8 @@ const invocation = fc.constantFrom('i1', 'i2', 'i3');
 const attempt = fc.integer({ min: 1, max: 2 });
 const worker = fc.constantFrom('w1', 'w2', '__proto__');
 const node = fc.constantFrom('a', 'constructor', '__proto__');
+/** A node that is skipped has no other event in its attempt. */
+const skippedNode = fc.constant('toString');
 const name = fc.constantFrom('k', 'l');
 const amount = fc.nat(100);
 const clock = fc.constantFrom<Record<string, number>>({}, { 'w1.1': 1 });
@@ -31,7 +33,7 @@ const ofAttempt = { invocation, attempt };
 const message = { ...ofNode, from: name, to: name, bytes: amount };
 
 const schedule = fc
-  .array(node)
+  .array(fc.oneof(node, skippedNode))
   .map((ids) => Object.fromEntries(ids.map((id) => [id, { worker: 'w1', executor: 'w1/e1' }])));
 
 const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { kind: K }>> } = {
@@ -65,6 +67,7 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
   'function.skipped': fc.record({
     kind: fc.constant('function.skipped'),
     ...ofNode,
+    node: skippedNode,
     because: name,
   }),
   'function.deferred': fc.record({
@@ -250,8 +253,21 @@ const events: { readonly [K in EventKind]: fc.Arbitrary<Extract<RuntimeEvent, { 
   }),
 };
 
+/** Whether an earlier event has ended the same run in another way, which no real log has. */
+const contradictsEnd = (event: RuntimeEvent, at: number, all: readonly RuntimeEvent[]): boolean =>
+  event.kind === 'invocation.finished' &&
+  all
+    .slice(0, at)
+    .some(
+      (other) =>
+        other.kind === event.kind &&
+        other.invocation === event.invocation &&
+        other.status !== event.status,
+    );
+
 const log = fc
   .array(fc.oneof(...Object.values<fc.Arbitrary<RuntimeEvent>>(events)), { maxLength: 40 })
+  .map((all) => all.filter((event, at) => !contradictsEnd(event, at, all)))
   .map((all) => all.map((event, seq): EventRecord => ({ ...event, seq, at: seq * 10 })));
 
 const follow = (view: ClusterView, records: readonly EventRecord[]): ClusterView =>
