@@ -170,6 +170,57 @@ test('[LEAVE4] a request that waits for its intent is withdrawn, and the next tr
   ]);
 });
 
+test('[LEAVE4] a withdrawn request stays unsent after a crash, once another request has taken its key', async () => {
+  const records = new Map<string, ResponseRecord>();
+  const sent: string[] = [];
+  /** The saves that have begun. A controller on another machine may end them in any order. */
+  const saves: (() => void)[] = [];
+  const saveIntent = (_id, record) =>
+    new Promise((resolve) => saves.push(() => resolve(void records.set(record.key, record))));
+  async function endSaves(): Promise<void> {
+    for (await settled(); saves.length > 0 && sent.length === 0; await settled()) saves.pop()?.();
+  }
+  function start(tryNumber: number) {
+    const run = new RunRequests({
+      ...{ space: 'main', invocation: 'run', trace: false, limits: runLimitsOf(undefined) },
+      service: {
+        digest: ({ body }) => body,
+        send: (_origin, { body }) => ({ outcome: new Promise(() => sent.push(body)) }),
+      },
+      keeper: { load: async () => [...records.values()], save: saveIntent, saveIntent },
+      timers: { after: (_ms, onDue) => (setImmediate(onDue), () => undefined) },
+      tellOfSave: () => undefined,
+      tellKeptBack: () => undefined,
+    });
+    const asked = (attempt: number, ask = {}) => ({
+      ...{ request: attempt, attempt, node: 'all[0]', before: [], ask },
+      judge: { onMismatch: 'stop', tryNumber },
+    });
+    const bill = (attempt: number, body: string) =>
+      run.fetch(asked(attempt), {
+        type: 'fetch',
+        fetch: { method: 'POST', url: '//pay/bills', headers: [], body },
+        key: { text: 'k0', hasCallKey: true, inContent: [], call: 'all[0]' },
+      });
+    return { bill, timeOut: () => run.abort(asked(1, { type: 'abort', ifUnsent: true })) };
+  }
+  const first = start(1);
+  void first.bill(1, 'ann');
+  await settled();
+  await first.timeOut();
+  saves.pop()?.();
+  await settled();
+  void first.bill(2, 'cy');
+  await endSaves();
+  expect(sent.splice(0)).toEqual(['cy']);
+  // The server dies, and the list has its first order again.
+  saves.length = 0;
+  const again = start(2).bill(1, 'ann');
+  await endSaves();
+  expect(sent).toEqual([]);
+  expect(await again).toMatchObject({ notSent: 'held' });
+});
+
 test.each([
   ['leaves after a success', {}, 1],
   ['does not leave after a failure that may be retried', { wantsSent: true }, 0],

@@ -63,6 +63,8 @@ interface Entry {
   isRead?: true;
   /** The request is waiting for its intent to be saved. */
   isHeld?: boolean;
+  /** The save of a keyed request's intent, and the request's key as the repeat guard has it. */
+  readonly keyedIntent?: { readonly key: string; readonly saving: Promise<boolean> } | undefined;
   hasOutcome?: true;
   /** The request was not sent, or a fault cut its stream, so nothing is recorded or answered. */
   isDropped?: true;
@@ -137,6 +139,7 @@ function partsOfKey(key: string): { readonly earlier: number; readonly digest: s
 const TOO_LARGE = 'its response was too large to record';
 const ABORTED = 'aborted it';
 const UNKNOWN = fetchFailed('The outcome of the request is unknown.');
+const WITHDRAWN = fetchFailed('The request was aborted.', 'not-sent');
 
 export class RunRequests {
   readonly #options: RunRequestsOptions;
@@ -154,6 +157,8 @@ export class RunRequests {
   readonly #intents = new Intents();
   readonly #sent = new SentLists();
   readonly #requests = new SentRequests();
+  /** By the key of a withdrawn request, whether the withdrawal has become durable. */
+  readonly #withdrawals = new Map<string, Promise<boolean>>();
   #savedShield: Promise<boolean> | undefined;
   /** The loaded records, kept until they are passed to the repeat guard. */
   #saved: readonly ResponseRecord[] = [];
@@ -495,6 +500,22 @@ export class RunRequests {
     this.#entries.delete(key);
     const equals = `${attempt} ${key.slice(key.indexOf(' ') + 1)}`;
     this.#counts.set(equals, (this.#counts.get(equals) ?? 1) - 1);
+    this.#saveWithdrawal(entry);
+  }
+
+  /**
+   * Records that a keyed request has not left. Otherwise its intent would make it look sent after a crash, and
+   * it could be repeated although another request has taken its idempotency key since.
+   */
+  #saveWithdrawal({ ordinal, keyedIntent }: Entry): void {
+    if (keyedIntent === undefined) return;
+    const record = { key: `withdrawal ${ordinal}`, ordinal, outcome: WITHDRAWN };
+    this.#requests.note([record]);
+    // Without a durable intent, the next try may give this ordinal to another request.
+    const saved = keyedIntent.saving.then(
+      (isSaved) => isSaved && !this.#isCutShort && (this.#saveFirst(record) ?? true),
+    );
+    this.#withdrawals.set(keyedIntent.key, saved);
   }
 
   /**
@@ -694,6 +715,7 @@ export class RunRequests {
       abort,
       unsafe,
       isHeld,
+      keyedIntent: keyed && saving && { key: keyed.request.key, saving },
       opened: streams && opened.promise,
     };
     this.#entries.set(key, entry);
@@ -744,9 +766,14 @@ export class RunRequests {
       },
     };
     this.#requests.note([record]);
-    return this.#saveFirst(record, () => {
-      if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
-    });
+    const save = () =>
+      this.#saveFirst(record, () => {
+        if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
+      });
+    const withdrawal = keyed && this.#withdrawals.get(keyed.request.key);
+    return withdrawal === undefined
+      ? save()
+      : withdrawal.then((isSaved) => isSaved && !this.#isCutShort && (save() ?? true));
   }
 
   /** Resolves with whether the record is durable. If it is not, the run cannot continue. */
