@@ -170,13 +170,15 @@ test('[LEAVE4] a request that waits for its intent is withdrawn, and the next tr
   ]);
 });
 
-test('[LEAVE4] a withdrawn request stays unsent after a crash, once another request has taken its key', async () => {
+/** A list whose first item has the key `k0`, on a disk whose saves the test ends. */
+function slowDisk() {
   const records = new Map<string, ResponseRecord>();
   const sent: string[] = [];
   /** The saves that have begun. A controller on another machine may end them in any order. */
   const saves: (() => void)[] = [];
   const saveIntent = (_id, record) =>
     new Promise((resolve) => saves.push(() => resolve(void records.set(record.key, record))));
+  const save = async (_id, record) => void records.set(record.key, record);
   async function endSaves(): Promise<void> {
     for (await settled(); saves.length > 0 && sent.length === 0; await settled()) saves.pop()?.();
   }
@@ -185,9 +187,14 @@ test('[LEAVE4] a withdrawn request stays unsent after a crash, once another requ
       ...{ space: 'main', invocation: 'run', trace: false, limits: runLimitsOf(undefined) },
       service: {
         digest: ({ body }) => body,
-        send: (_origin, { body }) => ({ outcome: new Promise(() => sent.push(body)) }),
+        send: (_origin, { method, body }) => ({
+          outcome:
+            method === 'GET'
+              ? Promise.resolve(outcomeOfMock({}, ''))
+              : new Promise(() => sent.push(body)),
+        }),
       },
-      keeper: { load: async () => [...records.values()], save: saveIntent, saveIntent },
+      keeper: { load: async () => [...records.values()], save, saveIntent },
       timers: { after: (_ms, onDue) => (setImmediate(onDue), () => undefined) },
       tellOfSave: () => undefined,
       tellKeptBack: () => undefined,
@@ -202,14 +209,33 @@ test('[LEAVE4] a withdrawn request stays unsent after a crash, once another requ
         fetch: { method: 'POST', url: '//pay/bills', headers: [], body },
         key: { text: 'k0', hasCallKey: true, inContent: [], call: 'all[0]' },
       });
-    return { bill, timeOut: () => run.abort(asked(1, { type: 'abort', ifUnsent: true })) };
+    const lookUp = () =>
+      run.fetch(asked(1), {
+        type: 'fetch',
+        fetch: { method: 'GET', url: '//pay', headers: [], body: 'lookup' },
+      });
+    return {
+      run,
+      bill,
+      lookUp,
+      timeOut: () => run.abort(asked(1, { type: 'abort', ifUnsent: true })),
+    };
   }
+  /** Withdraws the bill for Ann. Its intent is saved, and its withdrawal is being saved. */
+  async function withdrawAnn(first): Promise<void> {
+    void first.bill(1, 'ann');
+    await settled();
+    await first.timeOut();
+    saves.pop()?.();
+    await settled();
+  }
+  return { sent, saves, endSaves, start, withdrawAnn };
+}
+
+test('[LEAVE4] a withdrawn request stays unsent after a crash, once another request has taken its key', async () => {
+  const { sent, saves, endSaves, start, withdrawAnn } = slowDisk();
   const first = start(1);
-  void first.bill(1, 'ann');
-  await settled();
-  await first.timeOut();
-  saves.pop()?.();
-  await settled();
+  await withdrawAnn(first);
   void first.bill(2, 'cy');
   await endSaves();
   expect(sent.splice(0)).toEqual(['cy']);
@@ -219,6 +245,31 @@ test('[LEAVE4] a withdrawn request stays unsent after a crash, once another requ
   await endSaves();
   expect(sent).toEqual([]);
   expect(await again).toMatchObject({ notSent: 'held' });
+});
+
+test.each([
+  ['leaves if its run succeeds meanwhile', false, ['cy']],
+  ['does not leave if its run fails meanwhile', true, []],
+])('[LEAVE4] a request that waits for a withdrawal %s', async (_, hasFailed, expected) => {
+  const { sent, endSaves, start, withdrawAnn } = slowDisk();
+  const first = start(1);
+  await withdrawAnn(first);
+  void first.bill(2, 'cy');
+  await settled();
+  first.run.end({ isCutShort: false, judged: { hasFailed } });
+  await endSaves();
+  expect(sent).toEqual(expected);
+});
+
+test('[LEAVE4] a withdrawal is no answer, so the lookup before it is sent again after a crash', async () => {
+  const { endSaves, start, withdrawAnn } = slowDisk();
+  const first = start(1);
+  await first.lookUp();
+  await withdrawAnn(first);
+  await endSaves();
+  const again = start(2).lookUp();
+  await endSaves();
+  expect(await again).toMatchObject({ isReplayed: false });
 });
 
 test.each([

@@ -63,8 +63,8 @@ interface Entry {
   isRead?: true;
   /** The request is waiting for its intent to be saved. */
   isHeld?: boolean;
-  /** The save of a keyed request's intent, and the request's key as the repeat guard has it. */
-  readonly keyedIntent?: { readonly key: string; readonly saving: Promise<boolean> } | undefined;
+  /** For a keyed request, whether its intent has become durable. */
+  readonly savedIntent?: Promise<boolean> | undefined;
   hasOutcome?: true;
   /** The request was not sent, or a fault cut its stream, so nothing is recorded or answered. */
   isDropped?: true;
@@ -141,6 +141,8 @@ const ABORTED = 'aborted it';
 const UNKNOWN = fetchFailed('The outcome of the request is unknown.');
 const WITHDRAWN = fetchFailed('The request was aborted.', 'not-sent');
 
+const withdrawalKeyOf = (ordinal: number): string => `withdrawal ${ordinal}`;
+
 export class RunRequests {
   readonly #options: RunRequestsOptions;
   readonly #loaded: Promise<void>;
@@ -157,8 +159,8 @@ export class RunRequests {
   readonly #intents = new Intents();
   readonly #sent = new SentLists();
   readonly #requests = new SentRequests();
-  /** By the key of a withdrawn request, whether the withdrawal has become durable. */
-  readonly #withdrawals = new Map<string, Promise<boolean>>();
+  /** Whether all withdrawals so far have become durable. Later intents wait for that, in their order. */
+  #savedWithdrawals: Promise<boolean> | undefined;
   #savedShield: Promise<boolean> | undefined;
   /** The loaded records, kept until they are passed to the repeat guard. */
   #saved: readonly ResponseRecord[] = [];
@@ -173,6 +175,7 @@ export class RunRequests {
   #lastOrdinal = 0;
   #bytes = 0;
   #hasEnded = false;
+  #hasFailed = false;
   #isCutShort = false;
   #isPaused = false;
   /** The run has ended, and no retry will have to know which requests it has sent. */
@@ -504,18 +507,19 @@ export class RunRequests {
   }
 
   /**
-   * Records that a keyed request has not left. Otherwise its intent would make it look sent after a crash, and
-   * it could be repeated although another request has taken its idempotency key since.
+   * Records that a keyed request has not left. Otherwise its intent would make it look sent after a crash,
+   * and it could be repeated although another request has taken its idempotency key since.
    */
-  #saveWithdrawal({ ordinal, keyedIntent }: Entry): void {
-    if (keyedIntent === undefined) return;
-    const record = { key: `withdrawal ${ordinal}`, ordinal, outcome: WITHDRAWN };
+  #saveWithdrawal({ ordinal, savedIntent }: Entry): void {
+    if (savedIntent === undefined) return;
+    const record = { key: withdrawalKeyOf(ordinal), ordinal, outcome: WITHDRAWN };
     this.#requests.note([record]);
     // Without a durable intent, the next try may give this ordinal to another request.
-    const saved = keyedIntent.saving.then(
-      (isSaved) => isSaved && !this.#isCutShort && (this.#saveFirst(record) ?? true),
-    );
-    this.#withdrawals.set(keyedIntent.key, saved);
+    const saves = [
+      this.#savedWithdrawals ?? Promise.resolve(true),
+      this.#saveAfter(savedIntent, record),
+    ];
+    this.#savedWithdrawals = Promise.all(saves).then((all) => all.every(Boolean));
   }
 
   /**
@@ -526,8 +530,10 @@ export class RunRequests {
     isCutShort,
     isPaused = false,
     wantsSent,
-  }: Pick<MessageOf<'outbound-end'>, 'isCutShort' | 'isPaused' | 'wantsSent'>): void {
+    judged,
+  }: Pick<MessageOf<'outbound-end'>, 'isCutShort' | 'isPaused' | 'wantsSent' | 'judged'>): void {
     this.#hasEnded = true;
+    this.#hasFailed = isCutShort || isPaused || wantsSent === true || judged?.hasFailed === true;
     this.#isCutShort = isCutShort;
     this.#isPaused = isPaused;
     this.#isFinal = wantsSent !== true;
@@ -621,6 +627,8 @@ export class RunRequests {
         if (unsafe !== undefined) this.#intents.noteSent({ ...intent, ...unsafe, ordinal });
         continue;
       }
+      // A withdrawal is no response, so the lookups that led up to its request stay unsettled.
+      if (key === withdrawalKeyOf(ordinal)) continue;
       answered.add(ordinal);
       this.#entries.set(key, { ordinal, outcome: Promise.resolve(outcome), unsafe });
       this.#hasLoaded = true;
@@ -715,7 +723,7 @@ export class RunRequests {
       abort,
       unsafe,
       isHeld,
-      keyedIntent: keyed && saving && { key: keyed.request.key, saving },
+      savedIntent: keyed && saving,
       opened: streams && opened.promise,
     };
     this.#entries.set(key, entry);
@@ -766,14 +774,25 @@ export class RunRequests {
       },
     };
     this.#requests.note([record]);
-    const save = () =>
-      this.#saveFirst(record, () => {
-        if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
-      });
-    const withdrawal = keyed && this.#withdrawals.get(keyed.request.key);
-    return withdrawal === undefined
-      ? save()
-      : withdrawal.then((isSaved) => isSaved && !this.#isCutShort && (save() ?? true));
+    const forget = (): void => {
+      if (this.#entries.get(key)?.ordinal === ordinal) this.#entries.delete(key);
+    };
+    return this.#savedWithdrawals === undefined
+      ? this.#saveFirst(record, forget)
+      : this.#saveAfter(this.#savedWithdrawals, record, forget);
+  }
+
+  /**
+   * Like `#saveFirst`, once an earlier save has succeeded. It saves nothing if the run has failed meanwhile,
+   * because the keeper would then drop the record and report no refusal.
+   */
+  async #saveAfter(
+    earlier: Promise<boolean>,
+    record: ResponseRecord,
+    forget?: () => void,
+  ): Promise<boolean> {
+    if (!(await earlier) || this.#hasFailed) return false;
+    return this.#saveFirst(record, forget) ?? true;
   }
 
   /** Resolves with whether the record is durable. If it is not, the run cannot continue. */
