@@ -154,8 +154,8 @@ test.each(['timeout', FAILED.when])(
       );
     expect(await groupOfWait()).toMatchObject({
       isUsable: false,
-      note: 'has no result on this path',
-      refusal: 'ask has no result on the path to late.',
+      note: 'gives no fields on this path',
+      refusal: 'ask gives no fields on the path to late.',
     });
     expect(drawer.faults).toEqual(['late chip']);
     drawer.connect('ask No', 'late');

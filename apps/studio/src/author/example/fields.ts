@@ -222,7 +222,7 @@ export function fieldGroupsOf(
           ? 'may time out'
           : 'may be skipped';
     const hasNoResult = !isError && !row && drawing.precedence.bringsNoResult(source.id, entry);
-    const reason = hasNoResult ? 'has no result on this path' : 'is not before this node';
+    const reason = hasNoResult ? 'gives no fields on this path' : 'is not before this node';
     const note = isUsable ? (mayBeMissing ? absence : undefined) : reason;
     return {
       source: isError ? `${source.id}:error` : source.id,

@@ -79,7 +79,7 @@ export class Precedence {
     if (storedFormOf(this.#nodes.get(source))?.block === 'parts')
       return !isError && this.linesInto(node).length > 0 ? edge : undefined;
     const ways = this.#waysOut(source, node).filter((line) => isErrorEdge(line) === isError);
-    // A timeout takes no other edge of its wait, so it brings no result.
+    // A timeout takes no other edge of its wait, so this edge would never be taken.
     if (!isError) return ways.every(isTimeoutEdge) ? undefined : edge;
     // A failure counts as handled if a node behind an error edge runs, so this edge must handle no further
     // one.
@@ -104,7 +104,7 @@ export class Precedence {
 }
 
 export const noResultText = (source: string, card: string): string =>
-  `${source} has no result on the path to ${card}.`;
+  `${source} gives no fields on the path to ${card}.`;
 
 /** An entry of a form's `from`. */
 export const sourceName = (node: NodeId, isError: boolean): string =>
