@@ -86,6 +86,29 @@ test('a project of new has the safe defaults, on the server and in the test kit'
     .toContain(`site: ${PUBLIC} {"next_run":null}`);
 });
 
+test('a folder neither replaces nor rolls back what another folder of its name has deployed', async ({
+  site,
+}) => {
+  const [first, second] = [site.folder('one', 'api'), site.folder('two', 'api')];
+  const write = (folder: string, result: number) =>
+    writeFiles(folder, {
+      'stormglass.json': { project: 'api' },
+      'functions/list.js': `export default () => ${result}`,
+    });
+  for (const result of [1, 2]) {
+    write(first, result);
+    expect(await site.run('deploy', first)).toMatchObject({ code: 0 });
+  }
+  write(second, 3);
+  for (const command of ['deploy', 'rollback'])
+    expect((await site.run(command, second)).stderr).toMatch(
+      /another folder called api.*--take-over/su,
+    );
+  expect((await site.run('invoke', 'list')).stdout.trim()).toBe('2');
+  expect(await site.run('rollback', second, '--take-over')).toMatchObject({ code: 0 });
+  expect((await site.run('invoke', 'list')).stdout.trim()).toBe('1');
+});
+
 test('a script that states its project deploys again, and a dry run says which settings would change', async ({
   site,
 }) => {
@@ -99,7 +122,7 @@ test('a script that states its project deploys again, and a dry run says which s
   const [first, folder] = [site.folder('one', 'app'), site.folder('two', 'app')];
   for (const [at, directory] of [first, folder].entries()) {
     await run('init', directory);
-    writeFiles(directory, { ...files(899 + at), 'stormglass.json': { project: 'app' } });
+    writeFiles(directory, { ...files(899 + at), 'stormglass.json': { project: 'shop-app' } });
     expect(await run('deploy', directory, ...(at === 0 ? ['--take-over'] : []))).toMatchObject({
       code: 0,
     });

@@ -194,7 +194,10 @@ there, it replaces nothing of another project, and no other replaces anything of
 indexes back. Keys stay. The server remembers 20 deploys of a project, and each rollback goes one
 further back. FOLDER names the project. Outside a folder of functions, the last deploy of any
 project is rolled back.`,
-    options: { '--dry-run': 'check and report, but change nothing' },
+    options: {
+      '--dry-run': 'check and report, but change nothing',
+      '--take-over': 'also if the deploy came from another folder of the same name',
+    },
   },
   invoke: {
     operands: 'NAME [JSON]',

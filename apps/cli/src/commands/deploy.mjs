@@ -53,6 +53,16 @@ async function sendBlobs({ server, options }, { blobs }) {
 }
 
 /**
+ * The folder's id, unless its project has a name of its own. A project that is named after its folder may
+ * share that name with an unrelated one.
+ *
+ * @param {string} folder
+ * @param {string | undefined} project
+ */
+const sharedNameIdOf = (folder, project) =>
+  [undefined, packageNameOf(folder)].includes(project) ? folderIdOf(folder) : undefined;
+
+/**
  * @param {CommandCall} call
  * @param {string} bundle JSON text
  * @param {FolderReader} reader
@@ -72,8 +82,7 @@ function postDeploy(call, bundle, reader, isTrial = false) {
     project,
     exclusive,
     takeOver: options['take-over'],
-    // A project that is named after its folder may share that name with an unrelated one.
-    folder: [undefined, packageNameOf(folder)].includes(project) ? folderIdOf(folder) : undefined,
+    folder: sharedNameIdOf(folder, project),
   };
   return post(call, '/bundles', withFields(bundle, choices), isTrial ? { dryRun: 'true' } : {});
 }
@@ -361,15 +370,15 @@ export async function deploy(call) {
 }
 
 /**
- * The project of the folder of functions that a path is in: empty if that has none, and `undefined` outside.
+ * The folder of functions that a path is in; `undefined` outside any.
  *
  * @param {string} path
  */
-function projectAt(path) {
+function functionsFolderAt(path) {
   for (let folder = resolve(path); ; folder = dirname(folder)) {
     const reader = new FolderReader(folder);
     const isOfFunctions = [SETTINGS_FILE, ...LISTS].some((one) => reader.kindOf(one) !== 'none');
-    if (isOfFunctions) return projectOf(reader) ?? '';
+    if (isOfFunctions) return reader;
     if (folder === dirname(folder)) return undefined;
   }
 }
@@ -379,7 +388,9 @@ export async function rollback(call) {
   const [folder = '.'] = call.operands;
   if (new FolderReader(folder).kindOf('.') !== 'folder')
     throw unreadable(`${folder} is not a folder.`);
-  const project = projectAt(folder);
-  const query = project === undefined ? {} : { project };
+  const reader = functionsFolderAt(folder);
+  const project = reader && projectOf(reader);
+  const id = reader && !call.options['take-over'] && sharedNameIdOf(reader.folder, project);
+  const query = { ...(reader && { project: project ?? '' }), ...(id && { folder: id }) };
   await tell(call, await post(call, '/bundles/rollback', '{}', query));
 }

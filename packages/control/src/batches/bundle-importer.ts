@@ -199,10 +199,11 @@ export class BundleImporter {
   async rollBack(
     options: Pick<ImportOptions, 'isDryRun' | 'actor'>,
     project?: string,
+    folder?: string,
   ): Promise<Result<BundleImported>> {
     const { cluster } = this.#deps;
     // Build the indexes before restoring the functions that query them, but only if the rollback is valid.
-    const trial = await planRollback(this.#deps, project);
+    const trial = await planRollback(this.#deps, project, folder);
     const plan = trial.ok ? await planIndexesBack(cluster, trial.value.undone) : undefined;
     if (plan?.ok === false) return plan;
     if (plan !== undefined && plan.value.added.length > 0 && !options.isDryRun) {
@@ -210,7 +211,7 @@ export class BundleImporter {
       if (!built.ok) return built;
     }
     const undone = await this.#deps.batches.write(async () => {
-      const planned = await planRollback(this.#deps, project);
+      const planned = await planRollback(this.#deps, project, folder);
       if (!planned.ok) return planned;
       const waitingRuns = await countWaitingRuns(this.#deps, planned.value);
       return succeed({ ...planned.value, answer: { ...planned.value.answer, waitingRuns } });

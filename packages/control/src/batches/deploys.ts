@@ -174,6 +174,9 @@ export const takenOverBy = (
 ): BundleImported['takenOver'] =>
   unlessEmpty(withProjects(deployer, pathsTakenBy(answer, deployer)));
 
+const pathsOfDeploy = ({ functions, dags, triggers }: Deploy): string[] =>
+  pathsOf({ functions: namesOf(functions), dags: namesOf(dags), triggers: namesOf(triggers) });
+
 /** The folder that last deployed each name, among the remembered deploys of a project or of none. */
 async function foldersOfPaths(
   { cluster }: BatchDependencies,
@@ -182,13 +185,7 @@ async function foldersOfPaths(
   return new Map(
     (await deploysIn(cluster))
       .filter(({ deploy }) => deploy.project === project)
-      .flatMap(({ deploy }) =>
-        pathsOf({
-          functions: namesOf(deploy.functions),
-          dags: namesOf(deploy.dags),
-          triggers: namesOf(deploy.triggers),
-        }).map((path) => [path, deploy.folder] as const),
-      ),
+      .flatMap(({ deploy }) => pathsOfDeploy(deploy).map((path) => [path, deploy.folder] as const)),
   );
 }
 
@@ -369,16 +366,30 @@ export async function continuing<Draft extends { readonly name: string }, T exte
 /**
  * Plans to restore the names of the last deploy to their state before it, even if they have changed since.
  * @param asked the project, in the form that {@link lastDeployIn} takes
+ * @param folder the folder that asks, if unrelated folders may have its project name
  */
 export async function planRollback(
   deps: BatchDependencies,
   asked: string | undefined,
+  folder: string | undefined,
 ): Promise<Result<Batch & { readonly answer: BundleImported; readonly undone: Deploy }>> {
   const { catalog, triggers } = deps;
   const projects = await projectsIn(deps);
   const exclusive = await exclusiveIn(deps);
   const last = await lastDeployIn(deps, projects, asked);
   if (last === undefined) return fail(nothingBefore(asked));
+  if (
+    folder !== undefined &&
+    last.deploy.project !== undefined &&
+    (last.deploy.folder ?? folder) !== folder
+  )
+    return fail({
+      type: 'names-taken',
+      names: pathsOfDeploy(last.deploy),
+      detail:
+        `The last deploy came from another folder called ${last.deploy.project}, so nothing has changed. ` +
+        'If that is the same service, roll back with --take-over (without "folder" in the API).',
+    });
   const project = last.deploy.project ?? asked;
   // If neither the deploy nor the request names a project, ownership is unknown and is ignored.
   const { deploy, kept } = ownPartOf(last.deploy, {

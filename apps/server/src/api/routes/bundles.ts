@@ -210,10 +210,16 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
           'Selects the last deploy of this project. If empty, selects the last deploy that ' +
             'named no project.',
         ),
+      folder: z
+        .string()
+        .max(64)
+        .optional()
+        .describe("Refuses the rollback if the project's last deploy named another `folder`."),
     }),
     answers: { 200: { description: 'What happened to each name.' } },
     problems: [
       'version-not-found',
+      'names-taken',
       'index-building',
       'function-in-use',
       'dag-in-use',
@@ -224,9 +230,13 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
       'version-conflict',
       'unavailable',
     ],
-    handle: async ({ caller }, { dryRun, project }) =>
+    handle: async ({ caller }, { dryRun, project, folder }) =>
       answerResult(
-        await bundles.rollBack({ isDryRun: dryRun === 'true', actor: actorOf(caller) }, project),
+        await bundles.rollBack(
+          { isDryRun: dryRun === 'true', actor: actorOf(caller) },
+          project,
+          folder,
+        ),
         (answer) => json(200, answer),
       ),
   });

@@ -154,6 +154,10 @@ test('a folder replaces what another folder of the same project name has deploye
   expect(await deploy('b', 4, { takeOver: true })).toMatchObject(replaced);
   expect(await deploy('b', 5)).toMatchObject(replaced);
   expect(await deploy('a', 3)).toMatchObject(refused);
+  const rollBack = (folder: string) =>
+    shop.ask('POST', `bundles/rollback?project=api&folder=${folder}`, {});
+  expect(await rollBack('a')).toMatchObject({ type: 'names-taken' });
+  expect(await rollBack('b')).toMatchObject(replaced);
   // The remedy for one service in several folders.
   const named = { project: 'shop-api', folder: undefined };
   expect(await deploy('a', 6, { ...named, takeOver: true })).toMatchObject(replaced);
