@@ -124,7 +124,7 @@ export class ServiceClients {
 
   /** Call when all faults have healed. Ends the schedules, waits for all runs, and records the state. */
   async recordRest(): Promise<void> {
-    const { queue, scenario, record } = this.#options;
+    const { queue, hosts, scenario, record } = this.#options;
     const line = this.#line;
     const healedAtMs = await line.nowMs();
     line.liftHistoryBudget();
@@ -141,8 +141,9 @@ export class ServiceClients {
     // The clocks of workers are a little off.
     if (all.some((step) => step.do === 'touch' && step.how === 'expiry'))
       await queue.wait(2 * TOUCH_TTL_MS);
-    // A note that is on its way has no run yet.
+    // A note that is on its way has no run yet, so the list of runs does not show it.
     await line.until(async (own) => violationsOfNotes(scenario, await valuesOf(own)).length === 0);
+    await line.until(async () => (await hosts.nodeKeys(NOTE_PREFIX)).length === 0);
     await untilEnded();
     // A mark that a full engine has refused is saved after a pause.
     if (all.some((step) => step.do === 'shape'))

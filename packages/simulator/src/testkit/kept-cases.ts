@@ -298,6 +298,9 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
     }),
   'server-dies-of-the-last-hello': diesOfStarting('w2'),
   'server-dies-while-it-starts': diesOfStarting('w1'),
+  'starts-a-run-after-the-last-client': (played) =>
+    entriesOf(played, 'effects').some(({ values }) => values.has('~/steps0/ends')) &&
+    entriesOf(played, 'looked-up').length === 0,
   'starts-while-nothing-else-happens': (played) =>
     entriesOf(played, 'restart').filter(({ machine }) => machine === 'control').length === 2 &&
     entriesOf(played, 'start').length === 1,
