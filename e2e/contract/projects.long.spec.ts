@@ -99,11 +99,11 @@ test('a folder neither replaces nor rolls back what another folder of its name h
     write(first, result);
     expect(await site.run('deploy', first)).toMatchObject({ code: 0 });
   }
-  write(second, 3);
-  for (const command of ['deploy', 'rollback'])
-    expect((await site.run(command, second)).stderr).toMatch(
-      /another folder called api.*--take-over/su,
-    );
+  for (const other of [second, site.folder('three', 'api-renamed')]) {
+    write(other, 3);
+    for (const command of ['deploy', 'rollback'])
+      expect((await site.run(command, other)).stderr).toMatch(/another folder.*--take-over/su);
+  }
   expect((await site.run('invoke', 'list')).stdout.trim()).toBe('2');
   expect(await site.run('rollback', second, '--take-over')).toMatchObject({ code: 0 });
   expect((await site.run('invoke', 'list')).stdout.trim()).toBe('1');

@@ -196,7 +196,7 @@ further back. FOLDER names the project. Outside a folder of functions, the last 
 project is rolled back.`,
     options: {
       '--dry-run': 'check and report, but change nothing',
-      '--take-over': 'also if the deploy came from another folder of the same name',
+      '--take-over': 'undo the last deploy even if another folder has made it',
     },
   },
   invoke: {

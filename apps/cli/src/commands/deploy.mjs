@@ -59,7 +59,7 @@ async function sendBlobs({ server, options }, { blobs }) {
  * @param {string} folder
  * @param {string | undefined} project
  */
-const sharedNameIdOf = (folder, project) =>
+const folderIdIfAmbiguous = (folder, project) =>
   [undefined, packageNameOf(folder)].includes(project) ? folderIdOf(folder) : undefined;
 
 /**
@@ -82,7 +82,7 @@ function postDeploy(call, bundle, reader, isTrial = false) {
     project,
     exclusive,
     takeOver: options['take-over'],
-    folder: sharedNameIdOf(folder, project),
+    folder: folderIdIfAmbiguous(folder, project),
   };
   return post(call, '/bundles', withFields(bundle, choices), isTrial ? { dryRun: 'true' } : {});
 }
@@ -390,7 +390,10 @@ export async function rollback(call) {
     throw unreadable(`${folder} is not a folder.`);
   const reader = functionsFolderAt(folder);
   const project = reader && projectOf(reader);
-  const id = reader && !call.options['take-over'] && sharedNameIdOf(reader.folder, project);
-  const query = { ...(reader && { project: project ?? '' }), ...(id && { folder: id }) };
+  const query = {
+    ...(reader && { project: project ?? '' }),
+    ...(reader &&
+      !call.options['take-over'] && { folder: folderIdIfAmbiguous(reader.folder, project) ?? '' }),
+  };
   await tell(call, await post(call, '/bundles/rollback', '{}', query));
 }

@@ -35,7 +35,7 @@ import { type BatchDependencies, digestOf, NO_HISTORY_CHANGE } from './batch-int
 import type { Batch, BatchWriter, Change, WriteOptions } from './batch-writer.ts';
 import { buildIndexes, planIndexes, planIndexesBack, withIndexes } from './bundled-indexes.ts';
 import { formChangesOf, loweredIn, packagesOf, withinLimits } from './deploy-notes.ts';
-import { exclusiveIn, projectDetailsIn, projectsIn } from './deploy-history.ts';
+import { exclusiveIn, foldersIn, projectDetailsIn, projectsIn } from './deploy-history.ts';
 import {
   type Deployer,
   historyOfDeploy,
@@ -358,6 +358,7 @@ export class BundleImporter {
       project: body.project,
       folder: body.folder,
       projects: await projectsIn(this.#deps),
+      folders: isDeploy === true ? await foldersIn(this.#deps) : new Map<string, string>(),
       exclusive: await exclusiveIn(this.#deps),
       isExclusive: body.exclusive,
       takesOver: body.takeOver,
@@ -371,7 +372,7 @@ export class BundleImporter {
     );
     const named = gone.length === 0 ? undefined : { functions: [], dags: [], triggers: gone };
     const removed = body.prune === true ? namesBeyond(this.#deps, drafts, deployer) : named;
-    const pruned = await checkOtherFolder(this.#deps, pathsOf(removed), deployer);
+    const pruned = checkOtherFolder(pathsOf(removed), deployer);
     if (pruned !== undefined) return fail(pruned);
     const planned = await new ImportPlan(this.#deps, { ...drafts, removed, isDeploy }).make();
     // Check after planning, so that no save can slip in between, and before reporting the plan's errors,
@@ -405,7 +406,7 @@ export class BundleImporter {
     const taken =
       body.deploy === true &&
       (checkTakeOver(planned.value.answer, deployer) ??
-        (await checkOtherFolder(this.#deps, planned.value.answer.updated, deployer)));
+        checkOtherFolder(planned.value.answer.updated, deployer));
     if (taken) return fail(taken);
     const { changes, kept } = await this.#compareKeys(entries.value, onConflict === 'replace');
     if (!options.isDryRun && planned.value.triggers.some(({ http }) => http !== undefined)) {

@@ -1,6 +1,6 @@
 /**
- * Stores the recent deploys of a space, and which project last deployed each name. A deploy's record says
- * what its names referred to just before it, so that a rollback can restore that.
+ * Stores the recent deploys of a space, and which project and folder last deployed each name. A deploy's
+ * record says what its names referred to just before it, so that a rollback can restore that.
  */
 import type { ProjectDetail } from '@stormglass/contract';
 import type { StoreEntry } from '@stormglass/runtime';
@@ -12,6 +12,7 @@ import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 
 const { prefix: PREFIX, schema: deployRecord } = RECORDS.deploys;
 const { prefix: PROJECTS_KEY, schema: projectsRecord } = RECORDS.projects;
+const { prefix: FOLDERS_KEY, schema: foldersRecord } = RECORDS.projectFolders;
 const { prefix: EXCLUSIVE_KEY, schema: exclusiveRecord } = RECORDS.exclusiveProjects;
 /**
  * Counted per project, so that a project that deploys on every save does not push out the others' history.
@@ -24,6 +25,11 @@ const LISTS = ['functions', 'dags', 'triggers'] as const;
 
 /** A name such as `functions/charge` → the project that has deployed it last. */
 export type Projects = ReadonlyMap<string, string>;
+
+/** A name of a project → the folder that has claimed it, or '' if its project name alone identifies it. */
+export type Folders = ReadonlyMap<string, string>;
+
+type Assignments = readonly (readonly [path: string, owner: string | undefined])[];
 
 /** Each exclusive project → the names of its last deploy. */
 export type Exclusive = ReadonlyMap<string, string[]>;
@@ -60,31 +66,78 @@ export async function deploysIn(cluster: ControlCluster): Promise<readonly Remem
 const projectsCodecIn = ({ cluster }: BatchDependencies) =>
   cluster.ports.codecOf((stored) => projectsRecord.parse(stored));
 
-/** Maps each existing name to its project. A renamed function or DAG stays with its project. */
-export async function projectsIn(deps: BatchDependencies): Promise<Projects> {
-  const bytes = await deps.cluster.ownStore.load(PROJECTS_KEY);
-  const projects = new Map<string, string>();
-  for (const [path, project] of bytes === undefined ? [] : projectsCodecIn(deps).decode(bytes)) {
+/** Drops the names that no longer exist. A renamed function or DAG keeps its owner. */
+function underCurrentPaths(deps: BatchDependencies, stored: Iterable<readonly [string, string]>) {
+  const owners = new Map<string, string>();
+  for (const [path, owner] of stored) {
     const current = currentPathOf(deps, path);
-    if (current !== undefined) projects.set(current, project);
+    if (current !== undefined) owners.set(current, owner);
   }
-  return projects;
+  return owners;
 }
 
-/** @param changes a project of `undefined` means that the name no longer belongs to any project */
-export function entriesOfProjects(
+export const changesOwners = (before: Projects | Folders, changes: Assignments): boolean =>
+  changes.some(([path, owner]) => before.get(path) !== owner);
+
+/** @param changes an owner of `undefined` means that the name no longer has one */
+function ownersAfter(before: Projects | Folders, changes: Assignments): Map<string, string> {
+  const after = new Map(before);
+  for (const [path, owner] of changes) {
+    if (owner === undefined) after.delete(path);
+    else after.set(path, owner);
+  }
+  return after;
+}
+
+/** Maps each existing name to its project. */
+export async function projectsIn(deps: BatchDependencies): Promise<Projects> {
+  const bytes = await deps.cluster.ownStore.load(PROJECTS_KEY);
+  return underCurrentPaths(deps, bytes === undefined ? [] : projectsCodecIn(deps).decode(bytes));
+}
+
+export const entriesOfProjects = (
   deps: BatchDependencies,
   before: Projects,
-  changes: readonly (readonly [path: string, project: string | undefined])[],
-): readonly StoreEntry[] {
-  if (changes.every(([path, project]) => before.get(path) === project)) return [];
-  const after = new Map(before);
-  for (const [path, project] of changes) {
-    if (project === undefined) after.delete(path);
-    else after.set(path, project);
-  }
-  return [{ key: PROJECTS_KEY, bytes: projectsCodecIn(deps).encode(after) }];
+  changes: Assignments,
+): readonly StoreEntry[] =>
+  changesOwners(before, changes)
+    ? [{ key: PROJECTS_KEY, bytes: projectsCodecIn(deps).encode(ownersAfter(before, changes)) }]
+    : [];
+
+export const pathsOfDeploy = (deploy: Deploy): string[] =>
+  LISTS.flatMap((list) => deploy[list].map(({ name }) => `${list}/${name}`));
+
+/** The folder that last deployed each name, among the remembered deploys that are selected. */
+export async function foldersOfDeploys(
+  cluster: ControlCluster,
+  selects: (deploy: Deploy) => boolean,
+): Promise<ReadonlyMap<string, string | undefined>> {
+  return new Map(
+    (await deploysIn(cluster))
+      .filter(({ deploy }) => selects(deploy))
+      .flatMap(({ deploy }) => pathsOfDeploy(deploy).map((path) => [path, deploy.folder] as const)),
+  );
 }
+
+const foldersCodecIn = ({ cluster }: BatchDependencies) =>
+  cluster.ports.codecOf((stored) => foldersRecord.parse(stored));
+
+/** Until a deploy has written the record of the folders, the remembered deploys tell what is known. */
+export async function foldersIn(deps: BatchDependencies): Promise<Folders> {
+  const bytes = await deps.cluster.ownStore.load(FOLDERS_KEY);
+  if (bytes !== undefined) return underCurrentPaths(deps, foldersCodecIn(deps).decode(bytes));
+  const remembered = await foldersOfDeploys(deps.cluster, ({ project }) => project !== undefined);
+  return underCurrentPaths(deps, ownersAfter(new Map(), [...remembered]));
+}
+
+export const entryOfFolders = (
+  deps: BatchDependencies,
+  before: Folders,
+  changes: Assignments,
+): StoreEntry => ({
+  key: FOLDERS_KEY,
+  bytes: foldersCodecIn(deps).encode(ownersAfter(before, changes)),
+});
 
 const exclusiveCodecIn = ({ cluster }: BatchDependencies) =>
   cluster.ports.codecOf((stored) => exclusiveRecord.parse(stored));
@@ -156,9 +209,7 @@ function deploysOf(
   project: string | undefined,
 ) {
   const pathsIn = (deploy: Deploy): string[] =>
-    LISTS.flatMap((list) => deploy[list].map(({ name }) => `${list}/${name}`)).map(
-      (path) => currentPathOf(deps, path) ?? path,
-    );
+    pathsOfDeploy(deploy).map((path) => currentPathOf(deps, path) ?? path);
   const named = all.filter(({ deploy }) => project !== undefined && deploy.project === project);
   const own = new Set([
     ...named.flatMap(({ deploy }) => pathsIn(deploy)),

@@ -18,14 +18,19 @@ import type { BatchDependencies, HistoryChange } from './batch-intent.ts';
 import type { Batch, Change, Names } from './batch-writer.ts';
 import {
   changeAdding,
-  deploysIn,
+  changesOwners,
   entriesOfExclusive,
   entriesOfProjects,
   entryOfDeploy,
+  entryOfFolders,
   type Exclusive,
   exclusiveIn,
+  type Folders,
+  foldersIn,
+  foldersOfDeploys,
   lastDeployIn,
   loadNewestDeploy,
+  pathsOfDeploy,
   type Projects,
   projectsIn,
 } from './deploy-history.ts';
@@ -40,6 +45,7 @@ export interface Deployer {
   readonly project: string | undefined;
   readonly folder?: string | undefined;
   readonly projects: Projects;
+  readonly folders: Folders;
   readonly exclusive: Exclusive;
   readonly isExclusive?: boolean | undefined;
   readonly takesOver?: boolean | undefined;
@@ -174,61 +180,44 @@ export const takenOverBy = (
 ): BundleImported['takenOver'] =>
   unlessEmpty(withProjects(deployer, pathsTakenBy(answer, deployer)));
 
-const pathsOfDeploy = ({ functions, dags, triggers }: Deploy): string[] =>
-  pathsOf({ functions: namesOf(functions), dags: namesOf(dags), triggers: namesOf(triggers) });
-
-/** The folder that last deployed each name, among the remembered deploys of a project or of none. */
-async function foldersOfPaths(
-  { cluster }: BatchDependencies,
-  project: string | undefined,
-): Promise<ReadonlyMap<string, string | undefined>> {
-  return new Map(
-    (await deploysIn(cluster))
-      .filter(({ deploy }) => deploy.project === project)
-      .flatMap(({ deploy }) => pathsOfDeploy(deploy).map((path) => [path, deploy.folder] as const)),
-  );
-}
-
 /** Among the remembered deploys without a project, the names whose last deploy came from this folder. */
 export async function pathsDeployedFrom(
-  deps: BatchDependencies,
+  { cluster }: BatchDependencies,
   folder: string | undefined,
 ): Promise<ReadonlySet<string>> {
-  const folders = await foldersOfPaths(deps, undefined);
+  const folders = await foldersOfDeploys(cluster, ({ project }) => project === undefined);
   return new Set(folders.keys().filter((path) => folders.get(path) === folder));
 }
 
 /**
- * The names that another folder has deployed last under the same project name. A deploy names both its
- * project and its folder if unrelated folders may have that project name.
+ * Whether another folder has claimed the name under the same project name. A deploy names both its project
+ * and its folder if unrelated folders may have that project name.
  */
-async function pathsOfOtherFolders(
-  deps: BatchDependencies,
-  { project, folder, takesOver }: Deployer,
-): Promise<ReadonlySet<string>> {
-  if (project === undefined || folder === undefined || takesOver === true) return new Set();
-  const folders = await foldersOfPaths(deps, project);
-  return new Set(folders.keys().filter((path) => (folders.get(path) ?? folder) !== folder));
-}
+const isOfOtherFolder = (
+  { project, folder = '', projects, folders, takesOver }: Deployer,
+  path: string,
+): boolean =>
+  takesOver !== true &&
+  project !== undefined &&
+  projects.get(path) === project &&
+  (folders.get(path) ?? folder) !== folder;
 
 /** Refuses a deploy that would replace or delete what another folder of its project name has deployed. */
-export async function checkOtherFolder(
-  deps: BatchDependencies,
+export function checkOtherFolder(
   changed: readonly string[],
   deployer: Deployer,
-): Promise<Failure | undefined> {
-  const ofOthers = await pathsOfOtherFolders(deps, deployer);
-  const names = changed.filter((path) => ofOthers.has(path));
+): Failure | undefined {
+  const names = changed.filter((path) => isOfOtherFolder(deployer, path));
   if (names.length === 0) return undefined;
   return {
     type: 'names-taken',
     names,
     detail:
-      `The deploy would replace or delete ${listOf(names)}, which another folder called ` +
-      `${deployer.project} has deployed, so nothing has changed. If that is another service, give this ` +
-      'one a "project" of its own in stormglass.json. If it is the same service, deploy with --take-over ' +
-      '("takeOver" in a bundle). With a "project" that differs from the name of the folder, that is ' +
-      'needed only once, and then every copy of the folder can deploy.',
+      `The deploy would replace or delete ${listOf(names)}, which another folder has deployed as the ` +
+      `project ${deployer.project}, so nothing has changed. If that is another service, give this one ` +
+      'its own "project" in stormglass.json. If it is the same service, deploy with --take-over ' +
+      '("takeOver" in a bundle). To deploy it from several folders, first give all of them one ' +
+      '"project" that differs from their folder names.',
   };
 }
 
@@ -243,13 +232,18 @@ export async function historyOfDeploy(
   deployer: Deployer,
   declared: readonly NamedIndex[],
 ): Promise<HistoryChange | undefined> {
-  const { project, projects } = deployer;
+  const { project, projects, folders, folder = '' } = deployer;
   const { catalog, triggers } = deps;
   const { removed } = batch;
   const next = [
     ...pathsTakenBy(batch.answer, deployer).map((path) => [path, project] as const),
     ...pathsOf(removed).map((path) => [path, undefined] as const),
   ];
+  // A definition that this folder only shares stays with the folder that has deployed it.
+  const shared = new Set(batch.answer.unchanged.filter((path) => isOfOtherFolder(deployer, path)));
+  const nextFolders = next
+    .filter(([path]) => !shared.has(path))
+    .map(([path, owner]) => [path, owner && folder] as const);
   const ofProjects = [
     ...entriesOfProjects(deps, projects, next),
     ...entriesOfExclusive(deps, deployer.exclusive, exclusiveAfter(deployer, batch.answer)),
@@ -260,20 +254,18 @@ export async function historyOfDeploy(
   if (changes.flat().length === 0) {
     const isStale =
       last !== undefined && canonicalJson(last.deploy.indexes ?? []) !== canonicalJson(indexes);
-    const saved = isStale
-      ? [
-          ...ofProjects,
-          entryOfDeploy(deps.cluster, { ...last, deploy: { ...last.deploy, indexes } }),
-        ]
-      : ofProjects;
+    const saved = [
+      ...ofProjects,
+      ...(changesOwners(folders, nextFolders) ? [entryOfFolders(deps, folders, nextFolders)] : []),
+      ...(isStale
+        ? [entryOfDeploy(deps.cluster, { ...last, deploy: { ...last.deploy, indexes } })]
+        : []),
+    ];
     return saved.length === 0 ? undefined : { saved, removed: [] };
   }
   // If a deploy's record does not list its indexes, assume that it had all existing indexes.
   const indexesBefore =
     last && (last.deploy.indexes ?? (await deps.cluster.gateway.indexes.list()));
-  // A definition that this folder only shares stays with the folder that has deployed it.
-  const ofOthers = await pathsOfOtherFolders(deps, deployer);
-  const shared = new Set(batch.answer.unchanged.filter((path) => ofOthers.has(path)));
   const namesIn = (list: keyof Names) => [
     ...namesOf(drafts[list]).filter((name) => !shared.has(`${list}/${name}`)),
     ...(removed?.[list] ?? []),
@@ -290,6 +282,7 @@ export async function historyOfDeploy(
     indexes,
     indexesBefore: indexesBefore?.map(({ name, prefix, fields }) => ({ name, prefix, fields })),
     projectsBefore: new Map(projects.entries().filter(([path]) => paths.has(path))),
+    foldersBefore: new Map(folders.entries().filter(([path]) => paths.has(path))),
     functions: namesIn('functions').map(noted(catalog.functions.named)),
     dags: namesIn('dags').map(noted(catalog.dags.named)),
     triggers: namesIn('triggers').map((name) => {
@@ -301,7 +294,9 @@ export async function historyOfDeploy(
       };
     }),
   });
-  return { ...added, saved: [...added.saved, ...ofProjects] };
+  // Save the folders even if none has changed, since this deploy may push out the only record of one.
+  const ofFolders = entryOfFolders(deps, folders, nextFolders);
+  return { ...added, saved: [...added.saved, ...ofProjects, ofFolders] };
 }
 
 const nothingBefore = (project = ''): Failure => ({
@@ -366,7 +361,7 @@ export async function continuing<Draft extends { readonly name: string }, T exte
 /**
  * Plans to restore the names of the last deploy to their state before it, even if they have changed since.
  * @param asked the project, in the form that {@link lastDeployIn} takes
- * @param folder the folder that asks, if unrelated folders may have its project name
+ * @param folder the folder that asks, in the form of {@link Folders}; `undefined` to undo any folder's deploy
  */
 export async function planRollback(
   deps: BatchDependencies,
@@ -375,6 +370,7 @@ export async function planRollback(
 ): Promise<Result<Batch & { readonly answer: BundleImported; readonly undone: Deploy }>> {
   const { catalog, triggers } = deps;
   const projects = await projectsIn(deps);
+  const folders = await foldersIn(deps);
   const exclusive = await exclusiveIn(deps);
   const last = await lastDeployIn(deps, projects, asked);
   if (last === undefined) return fail(nothingBefore(asked));
@@ -387,18 +383,24 @@ export async function planRollback(
       type: 'names-taken',
       names: pathsOfDeploy(last.deploy),
       detail:
-        `The last deploy came from another folder called ${last.deploy.project}, so nothing has changed. ` +
-        'If that is the same service, roll back with --take-over (without "folder" in the API).',
+        `The last deploy of the project ${last.deploy.project} came from another folder, so nothing has ` +
+        'changed. If that is the same service, roll back with --take-over (without "folder" in the API).',
     });
   const project = last.deploy.project ?? asked;
   // If neither the deploy nor the request names a project, ownership is unknown and is ignored.
   const { deploy, kept } = ownPartOf(last.deploy, {
     project,
+    folders,
     ...(project === undefined
       ? { projects: new Map(), exclusive: new Map() }
       : { projects, exclusive }),
   });
   const returned = [...(last.deploy.projectsBefore ?? [])].filter(([path]) => !kept.includes(path));
+  // If the record has no folders, that of a name which returns to another project becomes unknown.
+  const { foldersBefore } = last.deploy;
+  const returnedFolders = returned
+    .filter(([, before]) => foldersBefore !== undefined || before !== project)
+    .map(([path]) => [path, foldersBefore?.get(path)] as const);
   const functions = await versionsOf(catalog.functions, deploy.functions);
   if (!functions.ok) return functions;
   const dags = await versionsOf(catalog.dags, deploy.dags);
@@ -450,6 +452,7 @@ export async function planRollback(
     history: {
       saved: [
         ...entriesOfProjects(deps, projects, [...returned, ...gone]),
+        entryOfFolders(deps, folders, [...returnedFolders, ...gone]),
         ...entriesOfExclusive(deps, exclusive, exclusiveLeft),
       ],
       removed: [last.key],

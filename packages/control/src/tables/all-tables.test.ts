@@ -18,7 +18,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   17: 'fd1a5147',
   18: '53e9ee9d',
   19: '9c1bcdd2',
-  20: '795de631',
+  20: 'fce4f7e1',
 };
 
 const all = [...Object.values(TABLES), ...Object.values(RECORDS)];

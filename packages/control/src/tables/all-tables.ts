@@ -23,6 +23,7 @@ import {
   batchIntent,
   deployRecord,
   exclusiveRecord,
+  foldersRecord,
   forgetIntent,
   projectsRecord,
   renameIntent,
@@ -137,6 +138,7 @@ export const RECORDS = {
   // Each of these five is one record, whose key is the prefix.
   rename: { prefix: 'rename', schema: renameIntent },
   projects: { prefix: 'deployed-by', schema: projectsRecord },
+  projectFolders: { prefix: 'deployed-from', schema: foldersRecord },
   exclusiveProjects: { prefix: 'exclusive-projects', schema: exclusiveRecord },
   forgetIntent: { prefix: 'forgetting', schema: forgetIntent },
   batchIntent: { prefix: 'copy', schema: batchIntent },

@@ -69,6 +69,9 @@ export type Intent = z.infer<typeof batchIntent>;
 /** A name such as `functions/charge` → the project that has deployed it last. */
 export const projectsRecord = z.map(z.string(), z.string());
 
+/** A name of a project → the `folder` in the bundle that has claimed it, or '' if the bundle had none. */
+export const foldersRecord = z.map(z.string(), z.string());
+
 /** Each exclusive project → the names in its last deploy. Another project may have deployed a name first. */
 export const exclusiveRecord = z.map(z.string(), z.array(z.string()));
 
@@ -111,6 +114,7 @@ export const deployRecord = z.object({
   folder: z.string().optional(),
   /** The projects that the deploy's names had before it. */
   projectsBefore: projectsRecord.optional(),
+  foldersBefore: foldersRecord.optional(),
   functions: definitions,
   dags: definitions,
   triggers: z.array(

@@ -164,6 +164,36 @@ test('a folder replaces what another folder of the same project name has deploye
   expect(await deploy('b', 7, named)).toMatchObject(replaced);
 });
 
+test('a name stays with its folder until another takes it over, however many deploys follow', async () => {
+  await using shop = await start();
+  const deploy = (folder: string | undefined, name: string, content: number, more = {}) =>
+    shop.ask('POST', 'bundles', {
+      ...{ stormglass: 2, deploy: true, onConflict: 'replace', project: 'api', folder },
+      dags: [{ name, nodes: [{ id: `n${content}`, wait: {} }] }],
+      ...more,
+    });
+  const replaced = { updated: ['dags/list'] };
+  const refused = { type: 'names-taken', names: ['dags/list'] };
+  await deploy('a', 'list', 1);
+  for (let content = 0; content <= 20; content += 1) await deploy('b', 'other', content);
+  expect.soft(await deploy('b', 'list', 2)).toMatchObject(refused);
+  // A folder that was renamed, or checked out under another name, sends no `folder`.
+  expect.soft(await deploy(undefined, 'list', 3)).toMatchObject(refused);
+  await deploy(undefined, 'renamed', 1);
+  expect.soft(await deploy('a', 'renamed', 2)).toMatchObject({ type: 'names-taken' });
+
+  expect(await deploy('b', 'list', 4, { takeOver: true })).toMatchObject(replaced);
+  expect
+    .soft(await shop.ask('POST', 'bundles/rollback?project=api&folder=', {}))
+    .toMatchObject(refused);
+  await shop.ask('POST', 'bundles/rollback?project=api&folder=b', {});
+  expect.soft(await deploy('b', 'list', 5)).toMatchObject(refused);
+  expect(await deploy('a', 'list', 6)).toMatchObject(replaced);
+
+  expect(await deploy('b', 'list', 6, { takeOver: true })).toMatchObject({ updated: [] });
+  expect(await deploy('b', 'list', 7)).toMatchObject(replaced);
+});
+
 test.each([
   [undefined, undefined],
   [true, 500],
