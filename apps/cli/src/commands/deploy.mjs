@@ -53,14 +53,14 @@ async function sendBlobs({ server, options }, { blobs }) {
 }
 
 /**
- * The folder's id, unless its project has a name of its own. A project that is named after its folder may
+ * The folder's id, or '' if its project has a name of its own. A project that is named after its folder may
  * share that name with an unrelated one.
  *
  * @param {string} folder
  * @param {string | undefined} project
  */
 const folderIdIfAmbiguous = (folder, project) =>
-  [undefined, packageNameOf(folder)].includes(project) ? folderIdOf(folder) : undefined;
+  [undefined, packageNameOf(folder)].includes(project) ? folderIdOf(folder) : '';
 
 /**
  * @param {CommandCall} call
@@ -393,7 +393,7 @@ export async function rollback(call) {
   const query = {
     ...(reader && { project: project ?? '' }),
     ...(reader &&
-      !call.options['take-over'] && { folder: folderIdIfAmbiguous(reader.folder, project) ?? '' }),
+      !call.options['take-over'] && { folder: folderIdIfAmbiguous(reader.folder, project) }),
   };
   await tell(call, await post(call, '/bundles/rollback', '{}', query));
 }

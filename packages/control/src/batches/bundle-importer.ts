@@ -354,11 +354,13 @@ export class BundleImporter {
       withinLimits(this.#deps.cluster.space, draftOf(dag.name, dag)),
     );
     const drafts = { functions, dags, triggers, onConflict, enableTriggers };
+    const projects = await projectsIn(this.#deps);
     const deployer = {
       project: body.project,
       folder: body.folder,
-      projects: await projectsIn(this.#deps),
-      folders: isDeploy === true ? await foldersIn(this.#deps) : new Map<string, string>(),
+      projects,
+      folders:
+        isDeploy === true ? await foldersIn(this.#deps, projects) : new Map<string, string>(),
       exclusive: await exclusiveIn(this.#deps),
       isExclusive: body.exclusive,
       takesOver: body.takeOver,

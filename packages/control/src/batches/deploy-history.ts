@@ -110,12 +110,14 @@ export const pathsOfDeploy = (deploy: Deploy): string[] =>
 /** The folder that last deployed each name, among the remembered deploys that are selected. */
 export async function foldersOfDeploys(
   cluster: ControlCluster,
-  selects: (deploy: Deploy) => boolean,
+  selects: (deploy: Deploy, path: string) => boolean,
 ): Promise<ReadonlyMap<string, string | undefined>> {
   return new Map(
-    (await deploysIn(cluster))
-      .filter(({ deploy }) => selects(deploy))
-      .flatMap(({ deploy }) => pathsOfDeploy(deploy).map((path) => [path, deploy.folder] as const)),
+    (await deploysIn(cluster)).flatMap(({ deploy }) =>
+      pathsOfDeploy(deploy)
+        .filter((path) => selects(deploy, path))
+        .map((path) => [path, deploy.folder] as const),
+    ),
   );
 }
 
@@ -123,10 +125,14 @@ const foldersCodecIn = ({ cluster }: BatchDependencies) =>
   cluster.ports.codecOf((stored) => foldersRecord.parse(stored));
 
 /** Until a deploy has written the record of the folders, the remembered deploys tell what is known. */
-export async function foldersIn(deps: BatchDependencies): Promise<Folders> {
+export async function foldersIn(deps: BatchDependencies, projects: Projects): Promise<Folders> {
   const bytes = await deps.cluster.ownStore.load(FOLDERS_KEY);
   if (bytes !== undefined) return underCurrentPaths(deps, foldersCodecIn(deps).decode(bytes));
-  const remembered = await foldersOfDeploys(deps.cluster, ({ project }) => project !== undefined);
+  const remembered = await foldersOfDeploys(
+    deps.cluster,
+    ({ project }, path) =>
+      project !== undefined && project === projects.get(currentPathOf(deps, path) ?? path),
+  );
   return underCurrentPaths(deps, ownersAfter(new Map(), [...remembered]));
 }
 

@@ -190,15 +190,16 @@ export async function pathsDeployedFrom(
 }
 
 /**
- * Whether another folder has claimed the name under the same project name. A deploy names both its project
- * and its folder if unrelated folders may have that project name.
+ * Whether another folder has claimed the name under the same project name. That is unknown if the client
+ * does not tell its folder.
  */
 const isOfOtherFolder = (
-  { project, folder = '', projects, folders, takesOver }: Deployer,
+  { project, folder, projects, folders, takesOver }: Omit<Deployer, 'exclusive'>,
   path: string,
 ): boolean =>
   takesOver !== true &&
   project !== undefined &&
+  folder !== undefined &&
   projects.get(path) === project &&
   (folders.get(path) ?? folder) !== folder;
 
@@ -232,7 +233,7 @@ export async function historyOfDeploy(
   deployer: Deployer,
   declared: readonly NamedIndex[],
 ): Promise<HistoryChange | undefined> {
-  const { project, projects, folders, folder = '' } = deployer;
+  const { project, projects, folders, folder } = deployer;
   const { catalog, triggers } = deps;
   const { removed } = batch;
   const next = [
@@ -243,7 +244,10 @@ export async function historyOfDeploy(
   const shared = new Set(batch.answer.unchanged.filter((path) => isOfOtherFolder(deployer, path)));
   const nextFolders = next
     .filter(([path]) => !shared.has(path))
-    .map(([path, owner]) => [path, owner && folder] as const);
+    .map(([path, owner]) => {
+      const known = projects.get(path) === owner ? folders.get(path) : undefined;
+      return [path, owner && (folder ?? known)] as const;
+    });
   const ofProjects = [
     ...entriesOfProjects(deps, projects, next),
     ...entriesOfExclusive(deps, deployer.exclusive, exclusiveAfter(deployer, batch.answer)),
@@ -278,7 +282,7 @@ export async function historyOfDeploy(
   const paths = new Set(next.map(([path]) => path));
   const added = await changeAdding(deps.cluster, {
     project,
-    folder: deployer.folder,
+    folder,
     indexes,
     indexesBefore: indexesBefore?.map(({ name, prefix, fields }) => ({ name, prefix, fields })),
     projectsBefore: new Map(projects.entries().filter(([path]) => paths.has(path))),
@@ -304,6 +308,15 @@ const nothingBefore = (project = ''): Failure => ({
   detail:
     `The server has no record of a deploy${project && ` of the project ${project}`} before ` +
     'the last one, so nothing has changed.',
+});
+
+const rollbackOfOtherFolder = (names: readonly string[]): Failure => ({
+  type: 'names-taken',
+  names,
+  detail:
+    `The rollback concerns ${listOf(names)}, which another folder has deployed under the same project ` +
+    'name, so nothing has changed. If that is the same service, roll back with --take-over (without ' +
+    '"folder" in the API).',
 });
 
 /**
@@ -370,7 +383,7 @@ export async function planRollback(
 ): Promise<Result<Batch & { readonly answer: BundleImported; readonly undone: Deploy }>> {
   const { catalog, triggers } = deps;
   const projects = await projectsIn(deps);
-  const folders = await foldersIn(deps);
+  const folders = await foldersIn(deps, projects);
   const exclusive = await exclusiveIn(deps);
   const last = await lastDeployIn(deps, projects, asked);
   if (last === undefined) return fail(nothingBefore(asked));
@@ -379,13 +392,7 @@ export async function planRollback(
     last.deploy.project !== undefined &&
     (last.deploy.folder ?? folder) !== folder
   )
-    return fail({
-      type: 'names-taken',
-      names: pathsOfDeploy(last.deploy),
-      detail:
-        `The last deploy of the project ${last.deploy.project} came from another folder, so nothing has ` +
-        'changed. If that is the same service, roll back with --take-over (without "folder" in the API).',
-    });
+    return fail(rollbackOfOtherFolder(pathsOfDeploy(last.deploy)));
   const project = last.deploy.project ?? asked;
   // If neither the deploy nor the request names a project, ownership is unknown and is ignored.
   const { deploy, kept } = ownPartOf(last.deploy, {
@@ -426,6 +433,11 @@ export async function planRollback(
   }).make();
   if (!planned.ok) return planned;
   const { answer } = planned.value;
+  // Another folder may have taken names over since, in a deploy that changed nothing and has no record.
+  const ofOthers = [...answer.updated, ...(answer.deleted ?? [])].filter((path) =>
+    isOfOtherFolder({ project, folder, projects, folders }, path),
+  );
+  if (ofOthers.length > 0) return fail(rollbackOfOtherFolder(ofOthers));
   const gone = (answer.deleted ?? []).map((path) => [path, undefined] as const);
   const givenBack = new Set(returned.flatMap(([path, before]) => (before === project ? [] : path)));
   const exclusiveLeft = new Map(

@@ -69,7 +69,7 @@ export type Intent = z.infer<typeof batchIntent>;
 /** A name such as `functions/charge` → the project that has deployed it last. */
 export const projectsRecord = z.map(z.string(), z.string());
 
-/** A name of a project → the `folder` in the bundle that has claimed it, or '' if the bundle had none. */
+/** A name of a project → the `folder` in the bundle that has claimed it. */
 export const foldersRecord = z.map(z.string(), z.string());
 
 /** Each exclusive project → the names in its last deploy. Another project may have deployed a name first. */

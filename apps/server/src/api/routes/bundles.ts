@@ -214,7 +214,7 @@ const rollbackRoute = ({ bundles }: ServerContext): Endpoint =>
         .string()
         .max(64)
         .optional()
-        .describe("Refuses the rollback if the project's last deploy named another `folder`."),
+        .describe('Refuses the rollback if it would undo what another `folder` has deployed.'),
     }),
     answers: { 200: { description: 'What happened to each name.' } },
     problems: [

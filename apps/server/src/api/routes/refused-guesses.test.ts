@@ -174,24 +174,31 @@ test('a name stays with its folder until another takes it over, however many dep
     });
   const replaced = { updated: ['dags/list'] };
   const refused = { type: 'names-taken', names: ['dags/list'] };
+  const rollBack = (folder: string) =>
+    shop.ask('POST', `bundles/rollback?project=api&folder=${folder}`, {});
   await deploy('a', 'list', 1);
   for (let content = 0; content <= 20; content += 1) await deploy('b', 'other', content);
   expect.soft(await deploy('b', 'list', 2)).toMatchObject(refused);
-  // A folder that was renamed, or checked out under another name, sends no `folder`.
-  expect.soft(await deploy(undefined, 'list', 3)).toMatchObject(refused);
-  await deploy(undefined, 'renamed', 1);
+  // A folder that was renamed, or checked out under another name, sends an empty `folder`.
+  expect.soft(await deploy('', 'list', 3)).toMatchObject(refused);
+  await deploy('', 'renamed', 1);
   expect.soft(await deploy('a', 'renamed', 2)).toMatchObject({ type: 'names-taken' });
+  expect.soft(await rollBack('a')).toMatchObject({ type: 'names-taken' });
 
   expect(await deploy('b', 'list', 4, { takeOver: true })).toMatchObject(replaced);
-  expect
-    .soft(await shop.ask('POST', 'bundles/rollback?project=api&folder=', {}))
-    .toMatchObject(refused);
-  await shop.ask('POST', 'bundles/rollback?project=api&folder=b', {});
+  expect.soft(await rollBack('')).toMatchObject(refused);
+  await rollBack('b');
   expect.soft(await deploy('b', 'list', 5)).toMatchObject(refused);
   expect(await deploy('a', 'list', 6)).toMatchObject(replaced);
 
   expect(await deploy('b', 'list', 6, { takeOver: true })).toMatchObject({ updated: [] });
+  expect.soft(await rollBack('a')).toMatchObject(refused);
   expect(await deploy('b', 'list', 7)).toMatchObject(replaced);
+
+  // A client that does not tell its folder leaves the name with the folder that has it.
+  expect.soft(await deploy(undefined, 'list', 8)).toMatchObject(replaced);
+  expect.soft(await deploy('a', 'list', 9)).toMatchObject(refused);
+  expect(await deploy('b', 'list', 10)).toMatchObject(replaced);
 });
 
 test.each([
