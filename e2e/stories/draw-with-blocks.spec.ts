@@ -17,6 +17,7 @@ import { BlockDriver } from '../drivers/block-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
 import { idle } from '../drivers/idle.ts';
 import type { StudioDriver } from '../drivers/studio-driver.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 /** Answers each GET by its path, and records every other request. */
@@ -75,65 +76,64 @@ async function expectFine(page: Page, where: string): Promise<void> {
   await expectAccessibleInBothThemes(page, where);
 }
 
-test('a sign-up mails a link, and continues when it is answered or times out', async ({
-  api,
-  page,
-  studio,
-}) => {
-  using service = await startService(api);
-  const block = await begin(studio, 'Endpoint');
-  await block.add('HTTP request');
-  await block.type('URL', `${service.host}/mail`);
-  await block.drag('email', block.button('Add: Row of Body'));
-  await block.addRow('Body', 'text', 'Confirm: ');
-  await block.button('Add: Link to a new wait').click();
-  await expect(block.preview).toContainText('"Confirm: https://');
+coldTest(
+  'a sign-up mails a link, and continues when it is answered or times out',
+  async ({ api, page, studio }) => {
+    using service = await startService(api);
+    const block = await begin(studio, 'Endpoint');
+    await block.add('HTTP request');
+    await block.type('URL', `${service.host}/mail`);
+    await block.drag('email', block.button('Add: Row of Body'));
+    await block.addRow('Body', 'text', 'Confirm: ');
+    await block.button('Add: Link to a new wait').click();
+    await expect(block.preview).toContainText('"Confirm: https://');
 
-  await studio.selectNode('approve');
-  await block.panel.getByLabel('Asks').fill('Is this your address?');
-  await block.drag('email', block.slot('Shows'));
-  await expect(block.preview).toContainText('ann@example.com');
-  await expectFine(page, 'the panel of a wait');
-  await block.add('Put a key');
-  await block.type('Key', 'user:{email}');
-  await block.button('Add: Row of Value').click();
-  await studio.press('Tab');
-  await studio.type('{note}');
-  await expect(page.getByRole('textbox', { name: 'Or else' })).toBeFocused();
-  await expectAccessibleInBothThemes(page, 'the choices of a chip');
-  await studio.type('none');
-  await studio.press('Enter');
-  await expect(block.preview).toContainText('"note": "none"');
+    await studio.selectNode('approve');
+    await block.panel.getByLabel('Asks').fill('Is this your address?');
+    await block.drag('email', block.slot('Shows'));
+    await expect(block.preview).toContainText('ann@example.com');
+    await expectFine(page, 'the panel of a wait');
+    await block.add('Put a key');
+    await block.type('Key', 'user:{email}');
+    await block.button('Add: Row of Value').click();
+    await studio.press('Tab');
+    await studio.type('{note}');
+    await expect(page.getByRole('textbox', { name: 'Or else' })).toBeFocused();
+    await expectAccessibleInBothThemes(page, 'the choices of a chip');
+    await studio.type('none');
+    await studio.press('Enter');
+    await expect(block.preview).toContainText('"note": "none"');
 
-  await block.fit();
-  await page.getByTestId('output-approve-Timed out').click();
-  await block.add('Put a key');
-  await block.type('Key', 'late:{email}');
-  await block.publish('sign-up');
-  const url = await endpointOf(api, 'sign-up');
-  const start = async (email: string) =>
-    ((await (await post(url, { email })).json()) as { invocation: string }).invocation;
-  const confirmed = await start('ben@example.com');
-  expect(service.ledger).toMatchObject([{ url: '/mail', body: { email: 'ben@example.com' } }]);
-  await post(service.ledger[0]?.body['text']?.replace('Confirm: ', '') ?? '', { ok: true });
-  await api.awaitInvocation(confirmed);
-  expect((await api.key('user:ben@example.com')).value).toEqual({
-    request: { email: 'ben@example.com' },
-    note: 'none',
-  });
+    await block.fit();
+    await page.getByTestId('output-approve-Timed out').click();
+    await block.add('Put a key');
+    await block.type('Key', 'late:{email}');
+    await block.publish('sign-up');
+    const url = await endpointOf(api, 'sign-up');
+    const start = async (email: string) =>
+      ((await (await post(url, { email })).json()) as { invocation: string }).invocation;
+    const confirmed = await start('ben@example.com');
+    expect(service.ledger).toMatchObject([{ url: '/mail', body: { email: 'ben@example.com' } }]);
+    await post(service.ledger[0]?.body['text']?.replace('Confirm: ', '') ?? '', { ok: true });
+    await api.awaitInvocation(confirmed);
+    expect((await api.key('user:ben@example.com')).value).toEqual({
+      request: { email: 'ben@example.com' },
+      note: 'none',
+    });
 
-  await studio.selectNode('approve');
-  await block.choose('Unit of time', 'seconds');
-  await block.panel.getByLabel('Up to, in seconds').fill('0.01');
-  await studio.save();
-  await studio.expectSaved();
-  await start('cy@example.com');
-  await expect
-    .poll(() => api.key('late:cy@example.com').catch(() => undefined))
-    .toMatchObject({ value: { email: 'cy@example.com' } });
-});
+    await studio.selectNode('approve');
+    await block.choose('Unit of time', 'seconds');
+    await block.panel.getByLabel('Up to, in seconds').fill('0.01');
+    await studio.save();
+    await studio.expectSaved();
+    await start('cy@example.com');
+    await expect
+      .poll(() => api.key('late:cy@example.com').catch(() => undefined))
+      .toMatchObject({ value: { email: 'cy@example.com' } });
+  },
+);
 
-test('two GETs meet in one Put, by keyboard', async ({ api, page, studio }) => {
+coldTest('two GETs meet in one Put, by keyboard', async ({ api, page, studio }) => {
   using service = await startService(api, {
     '/users/1042': { city: 'Köln' },
     '/weather?in=K%C3%B6ln': { temp: 7 },
@@ -268,7 +268,7 @@ test('a query is compared with a typed number, and a refusal keeps its put on re
   expect((await api.key('order:1')).value).toEqual({ total: 5, email: 'a' });
 });
 
-test('a feed posts only the items that it has not seen', async ({ api, page, studio }) => {
+coldTest('a feed posts only the items that it has not seen', async ({ api, page, studio }) => {
   const items = [
     { id: 1, title: 'One "quoted"', stars: 5 },
     { id: 2, title: 'Two', stars: 1 },
@@ -313,60 +313,59 @@ test('a feed posts only the items that it has not seen', async ({ api, page, stu
   ]);
 });
 
-test('a daily digest has yesterday’s date, a count and a line for each item', async ({
-  api,
-  page,
-  studio,
-}) => {
-  using service = await startService(api);
-  const block = await begin(studio, 'Schedule');
-  await block.add('HTTP request');
-  await block.choose('Method', 'GET');
-  await block.type('URL', `${service.host}/orders`);
-  await block.button('Paste an answer').click();
-  await page
-    .getByLabel('The body of the answer')
-    .fill('{"orders": [{"name": "Ann", "total": 5}, {"name": "Ben", "total": 7}]}');
-  await studio.answer('Use it');
-  await block.add('For each');
-  await block.add('Make a value');
-  await block.slot('Value').getByRole('textbox').fill('');
-  await block.type('Value', '{name}: {total}');
-  await expect(block.preview).toContainText('"Ann: 5"');
-  await expectFine(page, 'the panel of a Make');
-  await block.fit();
-  await page.getByTestId('next-each-orders').click();
-  await studio.type('http');
-  await studio.press('Enter');
-  await block.type('URL', `${service.host}/mail`);
-  await block.addRow('Body', 'subject', '{orders} orders on {start day}');
-  await block.addRow('Body', 'text', '{results}');
-  await expect(page.getByTestId('example-error')).toContainText('Body, subject');
-  async function choose(slot: string, chip: number, act: () => Promise<void>) {
-    await block.slot(slot).getByRole('button').nth(chip).press('Enter');
-    await act();
-    await studio.press('Escape');
-  }
-  await choose('Body, subject', 0, () => page.getByRole('radio', { name: 'A count' }).click());
-  await choose('Body, subject', 1, () => page.getByLabel('Shift by days').fill('-1'));
-  await choose('Body, text', 0, () => page.getByRole('radio', { name: 'Lines' }).click());
-  await expect(block.preview).toContainText(String.raw`"Ann: 5\nBen: 7"`);
-  await expectFine(page, 'the panel of a request');
-  const shown = /"(2 orders on [\d-]+)"/u.exec(await block.preview.innerText())?.[1];
-  await block.button('Send it…').click();
-  await studio.answer('Send it');
-  await expect
-    .poll(() => service.ledger)
-    .toEqual([{ url: '/mail', body: { subject: shown, text: 'Ann: 5\nBen: 7' } }]);
+coldTest(
+  'a daily digest has yesterday’s date, a count and a line for each item',
+  async ({ api, page, studio }) => {
+    using service = await startService(api);
+    const block = await begin(studio, 'Schedule');
+    await block.add('HTTP request');
+    await block.choose('Method', 'GET');
+    await block.type('URL', `${service.host}/orders`);
+    await block.button('Paste an answer').click();
+    await page
+      .getByLabel('The body of the answer')
+      .fill('{"orders": [{"name": "Ann", "total": 5}, {"name": "Ben", "total": 7}]}');
+    await studio.answer('Use it');
+    await block.add('For each');
+    await block.add('Make a value');
+    await block.slot('Value').getByRole('textbox').fill('');
+    await block.type('Value', '{name}: {total}');
+    await expect(block.preview).toContainText('"Ann: 5"');
+    await expectFine(page, 'the panel of a Make');
+    await block.fit();
+    await page.getByTestId('next-each-orders').click();
+    await studio.type('http');
+    await studio.press('Enter');
+    await block.type('URL', `${service.host}/mail`);
+    await block.addRow('Body', 'subject', '{orders} orders on {start day}');
+    await block.addRow('Body', 'text', '{results}');
+    await expect(page.getByTestId('example-error')).toContainText('Body, subject');
+    async function choose(slot: string, chip: number, act: () => Promise<void>) {
+      await block.slot(slot).getByRole('button').nth(chip).press('Enter');
+      await act();
+      await studio.press('Escape');
+    }
+    await choose('Body, subject', 0, () => page.getByRole('radio', { name: 'A count' }).click());
+    await choose('Body, subject', 1, () => page.getByLabel('Shift by days').fill('-1'));
+    await choose('Body, text', 0, () => page.getByRole('radio', { name: 'Lines' }).click());
+    await expect(block.preview).toContainText(String.raw`"Ann: 5\nBen: 7"`);
+    await expectFine(page, 'the panel of a request');
+    const shown = /"(2 orders on [\d-]+)"/u.exec(await block.preview.innerText())?.[1];
+    await block.button('Send it…').click();
+    await studio.answer('Send it');
+    await expect
+      .poll(() => service.ledger)
+      .toEqual([{ url: '/mail', body: { subject: shown, text: 'Ann: 5\nBen: 7' } }]);
 
-  await block.publish('digest');
-  service.answers['/orders'] = { orders: [{ name: 'Cy', total: 1 }] };
-  await unwrap(invokeDag(api.client, 'digest', {}));
-  expect(service.ledger[1]?.body).toEqual({
-    subject: expect.stringMatching(/^1 orders on \d{4}-/u),
-    text: 'Cy: 1',
-  });
-});
+    await block.publish('digest');
+    service.answers['/orders'] = { orders: [{ name: 'Cy', total: 1 }] };
+    await unwrap(invokeDag(api.client, 'digest', {}));
+    expect(service.ledger[1]?.body).toEqual({
+      subject: expect.stringMatching(/^1 orders on \d{4}-/u),
+      text: 'Cy: 1',
+    });
+  },
+);
 
 test('a webhook resumes the run of its order', async ({ api, page, studio }) => {
   await api.putFunction('order', 'export default (id) => id');

@@ -15,6 +15,7 @@ import type { ApiDriver } from '../drivers/api-driver.ts';
 import { BlockDriver } from '../drivers/block-driver.ts';
 import { idle } from '../drivers/idle.ts';
 import type { StudioDriver } from '../drivers/studio-driver.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -181,73 +182,73 @@ test('a field warns of text that was meant as something else', async ({ page, st
   await expect(block.panel).toContainText('where it cannot be escaped');
 });
 
-test('a request names a redirect, sends no empty filter, and takes one value as a list', async ({
-  api,
-  page,
-  studio,
-}) => {
-  using service = await startService(api);
-  const block = await begin(studio, { email: 'ann@example.com', topics: ['news', 'offers'] });
-  await block.add('If');
-  await block.type('Condition 1, field', '{topics}');
-  await block.choose('Condition 1, test', 'contains');
-  await block.type('Condition 1, value', 'news');
-  await block.add('HTTP request');
-  await replace(block, 'URL', `curl ${service.url}/301 --json '{"a":1}'`);
-  await expect(block.preview).toContainText('Nothing has been sent.');
-  await block.button('Send it…').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Send it' }).click();
-  await expect(page.getByRole('dialog')).toContainText(
-    `The address has moved to ${service.url}/orders/`,
-  );
-  await studio.press('Escape');
-  expect(service.ledger.splice(0)).toEqual(['POST /301']);
-  await expect(block.preview).not.toContainText('Nothing has been sent.');
+coldTest(
+  'a request names a redirect, sends no empty filter, and takes one value as a list',
+  async ({ api, page, studio }) => {
+    using service = await startService(api);
+    const block = await begin(studio, { email: 'ann@example.com', topics: ['news', 'offers'] });
+    await block.add('If');
+    await block.type('Condition 1, field', '{topics}');
+    await block.choose('Condition 1, test', 'contains');
+    await block.type('Condition 1, value', 'news');
+    await block.add('HTTP request');
+    await replace(block, 'URL', `curl ${service.url}/301 --json '{"a":1}'`);
+    await expect(block.preview).toContainText('Nothing has been sent.');
+    await block.button('Send it…').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Send it' }).click();
+    await expect(page.getByRole('dialog')).toContainText(
+      `The address has moved to ${service.url}/orders/`,
+    );
+    await studio.press('Escape');
+    expect(service.ledger.splice(0)).toEqual(['POST /301']);
+    await expect(block.preview).not.toContainText('Nothing has been sent.');
 
-  await replace(block, 'URL', `${service.url}/302?email=`);
-  await studio.type('{email}');
-  await block.button('Send it…').click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Send it' }).click();
-  const refusal = `The service answered 302, and points to ${service.url}/orders/`;
-  await expect(page.getByRole('dialog')).toContainText(refusal);
-  await studio.press('Escape');
-  expect(service.ledger.splice(0)).toEqual(['POST /302?email=ann%40example.com']);
-  const reason = block.preview.getByRole('status').filter({ hasText: refusal });
-  await expect(reason).toBeInViewport({ ratio: 0.99 });
-  expect((await reason.boundingBox())!.width, 'the reason has the whole width').toBeGreaterThan(
-    0.9 * (await block.preview.boundingBox())!.width,
-  );
-  await expect(block.preview).not.toContainText('Nothing has been sent.');
-  await block.slot('URL').getByRole('button').click();
-  await expect(page.getByLabel('Send it even if it is empty')).not.toBeChecked();
-  await studio.press('Escape');
+    await replace(block, 'URL', `${service.url}/302?email=`);
+    await studio.type('{email}');
+    await block.button('Send it…').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Send it' }).click();
+    const refusal = `The service answered 302, and points to ${service.url}/orders/`;
+    await expect(page.getByRole('dialog')).toContainText(refusal);
+    await studio.press('Escape');
+    expect(service.ledger.splice(0)).toEqual(['POST /302?email=ann%40example.com']);
+    const reason = block.preview.getByRole('status').filter({ hasText: refusal });
+    await expect(reason).toBeInViewport({ ratio: 0.99 });
+    expect((await reason.boundingBox())!.width, 'the reason has the whole width').toBeGreaterThan(
+      0.9 * (await block.preview.boundingBox())!.width,
+    );
+    await expect(block.preview).not.toContainText('Nothing has been sent.');
+    await block.slot('URL').getByRole('button').click();
+    await expect(page.getByLabel('Send it even if it is empty')).not.toBeChecked();
+    await studio.press('Escape');
 
-  await block.panel.getByTestId('fold-more').getByRole('button', { name: 'More' }).click();
-  await block.panel.getByText('Follow a 302', { exact: true }).click();
-  await block.button('Send it…').click();
-  await studio.answer('Send it');
-  await expect
-    .poll(() => service.ledger)
-    .toEqual(['POST /302?email=ann%40example.com', 'GET /orders/']);
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(reason).toBeHidden();
-  await page.getByTestId('output-if-topics-No').click();
-  await block.publish('topics');
+    await block.panel.getByTestId('fold-more').getByRole('button', { name: 'More' }).click();
+    await block.panel.getByText('Follow a 302', { exact: true }).click();
+    await block.button('Send it…').click();
+    await studio.answer('Send it');
+    await expect
+      .poll(() => service.ledger)
+      .toEqual(['POST /302?email=ann%40example.com', 'GET /orders/']);
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await expect(reason).toBeHidden();
+    await page.getByTestId('output-if-topics-No').click();
+    await block.publish('topics');
 
-  const url = await endpointOf(api, 'topics');
-  const submit = (form: string) => fetch(url, { method: 'POST', body: new URLSearchParams(form) });
-  service.ledger.length = 0;
-  await submit('email=a&topics=no-news');
-  expect((await submit('email=&topics=news')).status).toBe(400);
-  expect(service.ledger).toEqual([]);
-  const response = await submit('email=a&topics=news');
-  expect(service.ledger).toEqual(['POST /302?email=a', 'GET /orders/']);
-  await studio.openRun(response.headers.get('x-invocation-id') ?? '');
-  await page.getByTestId('node-post-url').click();
-  await expect(page.getByTestId('exchange')).toContainText(
-    `It came from ${service.url}/orders/, after a redirect.`,
-  );
-});
+    const url = await endpointOf(api, 'topics');
+    const submit = (form: string) =>
+      fetch(url, { method: 'POST', body: new URLSearchParams(form) });
+    service.ledger.length = 0;
+    await submit('email=a&topics=no-news');
+    expect((await submit('email=&topics=news')).status).toBe(400);
+    expect(service.ledger).toEqual([]);
+    const response = await submit('email=a&topics=news');
+    expect(service.ledger).toEqual(['POST /302?email=a', 'GET /orders/']);
+    await studio.openRun(response.headers.get('x-invocation-id') ?? '');
+    await page.getByTestId('node-post-url').click();
+    await expect(page.getByTestId('exchange')).toContainText(
+      `It came from ${service.url}/orders/, after a redirect.`,
+    );
+  },
+);
 
 test('an If with older code runs as before until its own DAG is updated', async ({
   api,
@@ -302,28 +303,27 @@ test('every long id names its run', async ({ api }) => {
   }
 });
 
-test('an answer reaches a new block whose panel has closed meanwhile', async ({
-  api,
-  page,
-  studio,
-}) => {
-  using service = await startService(api);
-  const block = await begin(studio);
-  await block.add('HTTP request');
-  await block.type('URL', `get ${service.url}/orders`);
-  await studio.press('Tab');
-  const closed = Promise.withResolvers<void>();
-  await page.route(/\/functions\/blockRequest\/invocations/u, async (route) => {
-    await closed.promise;
-    await route.continue();
-  });
-  await block.button('Send it').click();
-  await block.button('Close').click();
-  // The block gets its name when its panel closes.
-  await studio.expectNodes('get-orders');
-  expect(service.ledger).toEqual([]);
-  closed.resolve();
-  await idle(page);
-  await studio.selectNode('get-orders');
-  await expect(block.preview.getByRole('status')).toContainText('17841405822304914');
-});
+coldTest(
+  'an answer reaches a new block whose panel has closed meanwhile',
+  async ({ api, page, studio }) => {
+    using service = await startService(api);
+    const block = await begin(studio);
+    await block.add('HTTP request');
+    await block.type('URL', `get ${service.url}/orders`);
+    await studio.press('Tab');
+    const closed = Promise.withResolvers<void>();
+    await page.route(/\/functions\/blockRequest\/invocations/u, async (route) => {
+      await closed.promise;
+      await route.continue();
+    });
+    await block.button('Send it').click();
+    await block.button('Close').click();
+    // The block gets its name when its panel closes.
+    await studio.expectNodes('get-orders');
+    expect(service.ledger).toEqual([]);
+    closed.resolve();
+    await idle(page);
+    await studio.selectNode('get-orders');
+    await expect(block.preview.getByRole('status')).toContainText('17841405822304914');
+  },
+);

@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { BlockDriver } from '../drivers/block-driver.ts';
 import { expectLegible } from '../drivers/legibility.ts';
-import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
 const RECORDED = new URL(
   '../../apps/studio/src/author/library/testkit/recorded-blocks.json',

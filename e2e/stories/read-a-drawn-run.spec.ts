@@ -9,7 +9,7 @@ import { MockBank } from '../drivers/mock-bank.ts';
 import { drawWebhook, publishWebhook } from '../drivers/play-webhook.ts';
 import { act, headline, part } from '../drivers/run-page-driver.ts';
 import { RunsDriver } from '../drivers/runs-driver.ts';
-import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
 const ID = '9007199254740993123';
 

@@ -14,7 +14,7 @@ import type { AddressInfo } from 'node:net';
 import { expectAccessible } from '../drivers/accessibility.ts';
 import { act, headline, part } from '../drivers/run-page-driver.ts';
 import { switchTo } from '../drivers/switch-to.ts';
-import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
+import { coldTest as test, expect } from '../fixtures/cold-fixture.ts';
 
 /** It acts once for each idempotency key. */
 async function startBank() {

@@ -15,6 +15,7 @@ import { BlockDriver } from '../drivers/block-driver.ts';
 import { idle } from '../drivers/idle.ts';
 import { expectLegible } from '../drivers/legibility.ts';
 import { StudioDriver } from '../drivers/studio-driver.ts';
+import { coldTest } from '../fixtures/cold-fixture.ts';
 import { expect, spaceTest as test } from '../fixtures/studio-fixture.ts';
 
 test.use({ viewport: { width: 1_280, height: 720 } });
@@ -79,80 +80,83 @@ test('a trigger lists the statuses that were sent, and another browser takes the
   await expect(new BlockDriver(other.page).field('id')).toContainText('7');
 });
 
-test('a look-up and its POST create one contact for two callers', async ({ api, page, studio }) => {
-  const [asked, answered] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-  const ledger: string[] = [];
-  const server = createServer(({ method, url = '' }, response) => {
-    ledger.push(`${method} ${url}`);
-    response.setHeader('content-type', 'application/json');
-    if (url.endsWith('=bob')) asked.resolve();
-    const turn = url.endsWith('=bob') ? answered.promise : Promise.resolve();
-    void turn.then(() => response.end('{"results": []}'));
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  using _ = { [Symbol.dispose]: () => server.close().closeAllConnections() };
-  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-  await unwrap(putOutboundHosts(api.client, [host]));
-  const block = await begin(studio, 'Endpoint');
-  async function lookUp(url: string): Promise<void> {
+coldTest(
+  'a look-up and its POST create one contact for two callers',
+  async ({ api, page, studio }) => {
+    const [asked, answered] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const ledger: string[] = [];
+    const server = createServer(({ method, url = '' }, response) => {
+      ledger.push(`${method} ${url}`);
+      response.setHeader('content-type', 'application/json');
+      if (url.endsWith('=bob')) asked.resolve();
+      const turn = url.endsWith('=bob') ? answered.promise : Promise.resolve();
+      void turn.then(() => response.end('{"results": []}'));
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    using _ = { [Symbol.dispose]: () => server.close().closeAllConnections() };
+    const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    await unwrap(putOutboundHosts(api.client, [host]));
+    const block = await begin(studio, 'Endpoint');
+    async function lookUp(url: string): Promise<void> {
+      await block.add('HTTP request');
+      await expect(block.preview).toContainText('gives the next blocks their fields');
+      await block.choose('Method', 'GET');
+      await block.type('URL', url);
+      await block.button('Send it').click();
+      await expect(block.preview).toContainText('results');
+    }
+
+    await test.step('a new request has no answer of a deleted one', async () => {
+      await lookUp(`http://${host}/feed`);
+      await page.locator('[data-testid^="node-"]').last().click();
+      await studio.press('Delete');
+      await page.getByTestId('start').click({ position: { x: 60, y: 20 } });
+      await lookUp(`http://${host}/contacts?email={email}`);
+    });
+    await block.add('If');
+    await block.field('results').click();
+    await block.choose('Condition 1, test', 'is empty');
     await block.add('HTTP request');
-    await expect(block.preview).toContainText('gives the next blocks their fields');
-    await block.choose('Method', 'GET');
-    await block.type('URL', url);
-    await block.button('Send it').click();
-    await expect(block.preview).toContainText('results');
-  }
+    await block.type('URL', `http://${host}/contacts`);
+    await block.addRow('Body', 'email', '{email}');
+    await expect(page.getByTestId('warning-double-create')).toContainText('both create');
+    await expectFine(studio, 'the warning');
 
-  await test.step('a new request has no answer of a deleted one', async () => {
-    await lookUp(`http://${host}/feed`);
-    await page.locator('[data-testid^="node-"]').last().click();
-    await studio.press('Delete');
-    await page.getByTestId('start').click({ position: { x: 60, y: 20 } });
-    await lookUp(`http://${host}/contacts?email={email}`);
-  });
-  await block.add('If');
-  await block.field('results').click();
-  await block.choose('Condition 1, test', 'is empty');
-  await block.add('HTTP request');
-  await block.type('URL', `http://${host}/contacts`);
-  await block.addRow('Body', 'email', '{email}');
-  await expect(page.getByTestId('warning-double-create')).toContainText('both create');
-  await expectFine(studio, 'the warning');
+    await test.step('a field of the other way is not at fault', async () => {
+      await page.locator('[data-testid^="output-if-"][data-testid$="-No"]').click();
+      await block.add('Put a key');
+      await block.type('Key', 'contact:{results.0.id}');
+      await block.type('Value', '1');
+      await expect(block.preview).toContainText('needs an example that takes this path');
+      await expect(block.panel.locator('[aria-invalid="true"]')).toHaveCount(0);
+      await expectFine(studio, 'the other way');
+      await block.button('Give get-contacts another answer').click();
+      await expect(block.slot('URL')).toContainText('/contacts?email=');
+    });
 
-  await test.step('a field of the other way is not at fault', async () => {
-    await page.locator('[data-testid^="output-if-"][data-testid$="-No"]').click();
-    await block.add('Put a key');
-    await block.type('Key', 'contact:{results.0.id}');
-    await block.type('Value', '1');
-    await expect(block.preview).toContainText('needs an example that takes this path');
-    await expect(block.panel.locator('[aria-invalid="true"]')).toHaveCount(0);
-    await expectFine(studio, 'the other way');
-    await block.button('Give get-contacts another answer').click();
-    await expect(block.slot('URL')).toContainText('/contacts?email=');
-  });
-
-  await studio.pressPublish();
-  await expect(page.getByRole('dialog').getByTestId('double-create')).toBeVisible();
-  await expectFine(studio, 'the fix');
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: 'One run at a time for each email' })
-    .click();
-  await expect(page.getByRole('dialog').getByTestId('double-create')).toBeHidden();
-  await page.getByLabel('Name of the DAG').fill('contacts');
-  await studio.confirmPublish();
-  await studio.expectSaved();
-  const call = await callerOf(api, 'contacts');
-  const first = call({ email: 'bob' });
-  await asked.promise;
-  expect(await call({ email: 'bob' })).toBe(429);
-  ledger.length = 0;
-  answered.resolve();
-  expect([await first, ledger]).toEqual([200, ['POST /contacts']]);
-  expect((await unwrap(getDag(api.client, 'contacts'))).limits).toMatchObject([
-    { key: 'request.request.body.email', concurrent: 1 },
-  ]);
-});
+    await studio.pressPublish();
+    await expect(page.getByRole('dialog').getByTestId('double-create')).toBeVisible();
+    await expectFine(studio, 'the fix');
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: 'One run at a time for each email' })
+      .click();
+    await expect(page.getByRole('dialog').getByTestId('double-create')).toBeHidden();
+    await page.getByLabel('Name of the DAG').fill('contacts');
+    await studio.confirmPublish();
+    await studio.expectSaved();
+    const call = await callerOf(api, 'contacts');
+    const first = call({ email: 'bob' });
+    await asked.promise;
+    expect(await call({ email: 'bob' })).toBe(429);
+    ledger.length = 0;
+    answered.resolve();
+    expect([await first, ledger]).toEqual([200, ['POST /contacts']]);
+    expect((await unwrap(getDag(api.client, 'contacts'))).limits).toMatchObject([
+      { key: 'request.request.body.email', concurrent: 1 },
+    ]);
+  },
+);
 
 test('a change of zone in Triggers is named in the editor', async ({ api, page, studio }) => {
   const block = await begin(studio, 'Schedule');
