@@ -147,7 +147,7 @@ function* notInTurn(schedule: Schedule): Iterable<Violation> {
 
 /** Whether the run of a due time has begun in time and needed one call, and no fault was near. */
 function isUndisturbed(schedule: Schedule, dueMs: number, endedUs: number): boolean {
-  const { history, calls, jump, isLossy } = schedule;
+  const { history, saves, calls, jump, isLossy } = schedule;
   const [call, again] = calls.get(dueMs) ?? [];
   const dueUs = virtualUsOf(dueMs);
   const isNear = (entry: SimHistory[number]): boolean =>
@@ -155,7 +155,10 @@ function isUndisturbed(schedule: Schedule, dueMs: number, endedUs: number): bool
     entry.atUs < endedUs + NEAR_US &&
     entry.untilUs > dueUs - NEAR_US;
   const isInTime = call !== undefined && call.atUs - dueUs < NEAR_US / 2 && again === undefined;
-  return isInTime && jump === undefined && !isLossy && !history.some(isNear);
+  // A drain is recorded when it begins, but its controller may hand over many seconds later.
+  const term = firstSaveOf(queueKeyOf(call?.run ?? ''), saves)?.term ?? Infinity;
+  const hasFailedOver = saves.some((save) => save.term > term && save.atUs < endedUs + NEAR_US);
+  return isInTime && jump === undefined && !isLossy && !hasFailedOver && !history.some(isNear);
 }
 
 function* notGoingOn({ step, effects, saves, calls, jump, meet }: Schedule): Iterable<Violation> {

@@ -107,6 +107,19 @@ test('[SVC8] the times during a slow run are skipped, and so are those that are 
   expect(judgeSchedule([...before, ...runAt(2, { atMs: 1_600 })])).toEqual(['not-skipped']);
 });
 
+test('[SVC8] the missed times run if the controller changes during a slow run', () => {
+  const [accepted, call, ended] = runAt(1, { tookMs: 2_500 });
+  const next = runAt(2, { atMs: 3_600 }).map((entry) => ({ ...entry, atUs: 3_600_000, term: 2 }));
+  expect(
+    judgeSchedule([accepted, call, { ...ended, term: 2 }, ...next], { workMs: 2_500 }),
+  ).toEqual([]);
+  const sameTerm = next.map((entry) => ({ ...entry, term: accepted.term }));
+  const muchLater = { ...saved(9_000, []), term: 2 };
+  expect(judgeSchedule([accepted, call, ended, ...sameTerm, muchLater], { workMs: 2_500 })).toEqual(
+    ['not-skipped'],
+  );
+});
+
 test('[SIM20] only the controller that has seen a slow run may skip the times during it', () => {
   const slow = runAt(1, { tookMs: 1_500 });
   expect(judgeSchedule([...slow, ...runAt(3)])).toEqual([]);
