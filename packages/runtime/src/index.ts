@@ -394,6 +394,7 @@ export { earlyPathsIn, sentPathOf } from './idempotency/early-values.ts';
 export { functionUse, type FunctionUse } from './protocol/values/function-use.ts';
 export { ENDED_BEFORE_INTENT } from './ports/fetch-service.ts';
 export { isUnknownOutcome } from './messaging/repeated-write.ts';
+export { UNCONFIRMED_COMMIT } from './scheduler/state/external-effects.ts';
 export {
   addClocks,
   type CallClocks,

@@ -94,7 +94,7 @@ async function retryOne(call, run) {
   if (newest.error?.hasCommitted === true)
     return passOver(
       call,
-      'It called cloud.commit(), so a retry would repeat what it has committed.',
+      'It called cloud.commit(), so a retry could repeat committed work.',
       'retry-does-not-fit',
     );
   if (run.isDraft === true || run.isDryRun === true)

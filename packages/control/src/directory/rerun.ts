@@ -334,7 +334,7 @@ function retried({ given, status, related, hasCommitted }: PastRun): Result<Give
   }
   if (hasCommitted === true) {
     const detail =
-      'The run called cloud.commit(), so a retry would repeat what it has committed. Start a ' +
+      'The run called cloud.commit(), so a retry could repeat committed work. Start a ' +
       'new run.';
     return fail({ type: 'retry-does-not-fit', detail });
   }

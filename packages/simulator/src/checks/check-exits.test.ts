@@ -1,5 +1,6 @@
 // The rules of what leaves a run, on histories written by hand: each accepted one beside its nearest
 // neighbour that is refused.
+import { UNCONFIRMED_COMMIT } from '@stormglass/runtime';
 import { expect, test } from 'vitest';
 import { exitKeyOf, exitNameOf } from '../schedule/exit-step.ts';
 import { checkExits } from './check-exits.ts';
@@ -12,9 +13,9 @@ const HANDLED = [exitKeyOf(name, 'handled'), '1'];
 const at = (kind, atUs = 1) => ({ kind, name, atUs });
 const requested = { ...at('requested', 9), what: 'exits', sinceUs: 0 };
 const answered = (outcome) => [{ ...requested, outcome }];
-const accepted = (status, type?) => [
+const accepted = (status, type?, detail?) => [
   { ...requested, isAccepted: true },
-  { ...at('looked-up'), status, output: JSON.stringify({ type }) },
+  { ...at('looked-up'), status, output: JSON.stringify({ type, detail }) },
 ];
 
 function judged(run, history, ...values) {
@@ -93,4 +94,12 @@ test('[SIM26] a retry is refused only if the commit of its run has taken effect'
   const history = [...accepted('failed', 'function-failed'), retry];
   expect(judged({ commits: true }, history, CREDIT, HANDLED)).toEqual([]);
   expect(judged({ commits: true }, history, HANDLED)).toEqual(['refused-retry']);
+});
+
+test('[SIM37] a retry is also refused if the failure says that the outcome of the commit is unknown', () => {
+  const retry = { ...requested, what: 'retry', outcome: 'retry-does-not-fit' };
+  const after = (detail) =>
+    judged({ commits: true }, [...accepted('failed', 'stream-broken', detail), retry], HANDLED);
+  expect(after(UNCONFIRMED_COMMIT.detail)).toEqual([]);
+  expect(after('What it did before that call is committed.')).toEqual(['refused-retry']);
 });

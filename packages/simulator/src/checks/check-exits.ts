@@ -2,6 +2,7 @@
  * Compares what has left the runs of an `exits` step with what they have committed
  * (docs/internals/runs.md#what-leaves-a-run).
  */
+import { UNCONFIRMED_COMMIT } from '@stormglass/runtime';
 import type { EffectsEntry, RequestedEntry } from '../history/controller-entries.ts';
 import type { SimHistory } from '../history/history.ts';
 import { exitKeyOf, exitNameOf, type ExitStep } from '../schedule/exit-step.ts';
@@ -38,7 +39,7 @@ export function checkExits(
 function outcomeOf(
   history: SimHistory,
   request: RequestedEntry | undefined,
-): { outcome: string; isAccepted: boolean } {
+): { outcome: string; isAccepted: boolean; isUnconfirmed?: boolean } {
   if (request?.isAccepted !== true)
     return { outcome: request?.outcome ?? 'unanswered', isAccepted: false };
   const { status = 'missing', output = '' } =
@@ -46,7 +47,12 @@ function outcomeOf(
       .filter((entry) => entry.kind === 'looked-up')
       .findLast((one) => one.name === request.name) ?? {};
   const type = /"type":"([^"]+)"/u.exec(output)?.[1];
-  return { outcome: status === 'succeeded' ? 'ok' : (type ?? status), isAccepted: true };
+  const isUnconfirmed = output.includes(UNCONFIRMED_COMMIT.detail);
+  return {
+    outcome: status === 'succeeded' ? 'ok' : (type ?? status),
+    isAccepted: true,
+    isUnconfirmed,
+  };
 }
 
 function violationsOfStep(
@@ -67,7 +73,7 @@ function violationsOfStep(
       .filter((entry) => entry.name === name);
     const request = requests.find(({ what }) => what === 'exits');
     const retry = requests.findLast(({ what }) => what === 'retry')?.outcome ?? 'none';
-    const { outcome, isAccepted } = outcomeOf(history, request);
+    const { outcome, isAccepted, isUnconfirmed } = outcomeOf(history, request);
     const wasCalm = !isAccepted && request !== undefined && isCalm(request);
     const [credits, usage] = [countIn('credits', name), countIn('usage', name)];
     const handled = Number(effects.values.get(exitKeyOf(name, 'handled')) ?? 0);
@@ -105,7 +111,8 @@ function violationsOfStep(
     }
     if (run.commits && firstExit !== undefined && credits === 0)
       broken('unpaid-exit', 'has continued after cloud.commit(), and its credit is not taken');
-    if (retry === 'retry-does-not-fit' && credits === 0)
+    // SIM37: a retry could repeat a commit whose outcome is unknown.
+    if (retry === 'retry-does-not-fit' && credits === 0 && isUnconfirmed !== true)
       broken('refused-retry', 'was refused its retry, although it has committed nothing');
     if (isCalledAfter === true && run.commits)
       broken('ran-after-commit', 'was called again after cloud.commit()');

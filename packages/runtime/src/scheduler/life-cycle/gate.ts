@@ -469,10 +469,12 @@ export class Gate {
     const answer = request.identity && answers.ofCommit(invocation, commit, session);
     commits.commitSoFar(invocation, message, { answer, seen }, ({ failure, earlier }) => {
       this.#committing.delete(id);
-      // After `unavailable`, the commit may or may not have taken effect, so assume that it has.
-      if (earlier === undefined && (failure === undefined || failure.type === 'unavailable')) {
+      if (earlier === undefined && failure === undefined) {
         invocation.attempt.commits.endCommit(message, session);
         onExternalEffect(invocation, { kind: 'commit', commit });
+      } else if (earlier === undefined && failure?.type === 'unavailable') {
+        invocation.attempt.commits.endUnconfirmedCommit(message);
+        onExternalEffect(invocation, { kind: 'unconfirmed-commit', commit });
       }
       if (earlier !== undefined) onEarlier(invocation, session, earlier);
       else if (failure === undefined) this.#onCommitted(invocation, message);

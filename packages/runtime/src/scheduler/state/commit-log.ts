@@ -102,13 +102,23 @@ export class CommitLog {
     this.#latestCommit = { flush, isDone: false };
   }
 
-  /**
-   * Records a successful `cloud.commit()`. The session forgets the committed writes, so later notices to the
-   * caches can no longer list all durable writes.
-   */
+  /** Records a successful `cloud.commit()`. */
   endCommit(id: FlushId, session: Session): void {
     this.committedSession = session;
     this.#latestCommit = { flush: id.flush, isDone: true };
+    this.#noteCommit(id);
+  }
+
+  /**
+   * Records a `cloud.commit()` that may or may not have taken effect. Its session does not count as
+   * committed, because its receipts would keep the run's requests out of *To do* even if nothing was saved.
+   */
+  endUnconfirmedCommit(id: FlushId): void {
+    this.#noteCommit(id);
+  }
+
+  /** The session forgets a commit's writes, so later notices to the caches cannot list all durable writes. */
+  #noteCommit(id: FlushId): void {
     this.setFlush(id, { status: 'done', failure: undefined });
     this.#sentKeys = undefined;
     this.#durable = undefined;

@@ -33,6 +33,8 @@ export interface ExternalEffects {
   readonly keepsReads?: true;
   /** The run's latest `cloud.commit()`, as its provisional answer names it. */
   readonly commit?: { readonly id: string; readonly number: number };
+  /** Storage has neither confirmed nor refused `commit`, so it may or may not have taken effect. */
+  readonly isCommitUnconfirmed?: true;
   /** The first shielded node that an attempt has begun. A cancellation then waits for the segment's end. */
   readonly shield?: { readonly path: string; readonly isCancelled?: true };
 }
@@ -48,7 +50,10 @@ export type ExternalEffect =
       readonly writtenBy?: ReadonlyMap<Key, string> | undefined;
       readonly clocks?: CallClocks | undefined;
     }
-  | { readonly kind: 'commit'; readonly commit: NonNullable<ExternalEffects['commit']> };
+  | {
+      readonly kind: 'commit' | 'unconfirmed-commit';
+      readonly commit: NonNullable<ExternalEffects['commit']>;
+    };
 
 export const NO_EXTERNAL_EFFECTS: ExternalEffects = {};
 
@@ -75,6 +80,8 @@ export function afterExternalEffect(
         : before;
     case 'commit':
       return { ...before, commit: effect.commit };
+    case 'unconfirmed-commit':
+      return { ...before, commit: effect.commit, isCommitUnconfirmed: true };
     case 'request': {
       const { senders = new Map<string, number>() } = before;
       if (senders.get(effect.path) !== effect.attempt) senders.delete(effect.path);
@@ -139,15 +146,23 @@ export function* overtakenWriters(
   }
 }
 
-/** The failure of a run that needs a restart but can no longer restart. */
-export const brokenBy = ({ commit }: ExternalEffects, cause: string): Failure => ({
+export const UNCONFIRMED_COMMIT: Failure = {
   type: 'stream-broken',
   detail:
+    'Storage did not confirm the last cloud.commit() of this run, so that commit may or may not ' +
+    'have taken effect, and the run cannot restart. Read its keys to learn what is committed.',
+};
+
+/** The failure of a run that needs a restart but can no longer restart. */
+export function brokenBy({ commit, isCommitUnconfirmed }: ExternalEffects, cause: string): Failure {
+  if (isCommitUnconfirmed) return UNCONFIRMED_COMMIT;
+  const detail =
     commit === undefined
       ? `${cause} The response had begun, so the run cannot restart.`
       : `${cause} The run had called cloud.commit(), so it cannot restart. What it did ` +
-        'before that call is committed.',
-});
+        'before that call is committed.';
+  return { type: 'stream-broken', detail };
+}
 
 /** Whether the same request may succeed later. Such a failure gets no idempotency record. */
 export const isTransient = (failure: Failure): boolean =>
