@@ -124,7 +124,10 @@ export async function foldersOfDeploys(
 const foldersCodecIn = ({ cluster }: BatchDependencies) =>
   cluster.ports.codecOf((stored) => foldersRecord.parse(stored));
 
-/** Until a deploy has written the record of the folders, the remembered deploys tell what is known. */
+/**
+ * Loads the folder from which each name was deployed. If no deploy has saved that record yet, the folders are
+ * derived from the deploy history.
+ */
 export async function foldersIn(deps: BatchDependencies, projects: Projects): Promise<Folders> {
   const bytes = await deps.cluster.ownStore.load(FOLDERS_KEY);
   if (bytes !== undefined) return underCurrentPaths(deps, foldersCodecIn(deps).decode(bytes));

@@ -403,7 +403,8 @@ export async function planRollback(
       : { projects, exclusive }),
   });
   const returned = [...(last.deploy.projectsBefore ?? [])].filter(([path]) => !kept.includes(path));
-  // If the record has no folders, that of a name which returns to another project becomes unknown.
+  // A deploy that was saved without `foldersBefore` does not say where its names came from. A name that
+  // returns to another project then has no known folder, and the other names keep theirs.
   const { foldersBefore } = last.deploy;
   const returnedFolders = returned
     .filter(([, before]) => foldersBefore !== undefined || before !== project)
