@@ -136,6 +136,7 @@ function* notInTurn(schedule: Schedule): Iterable<Violation> {
     const nextMs = dueMs + due.everyMs;
     meet('missed times run in order', calls.has(nextMs) && Number(mark) > virtualUsOf(nextMs));
     if (workMs < 2 * due.everyMs || !isUndisturbed(schedule, dueMs, endedUs)) continue;
+    if (isLeftToNextController(schedule, dueMs, endedUs)) continue;
     if (calls.has(nextMs))
       yield alarm(
         'not-skipped',
@@ -147,7 +148,7 @@ function* notInTurn(schedule: Schedule): Iterable<Violation> {
 
 /** Whether the run of a due time has begun in time and needed one call, and no fault was near. */
 function isUndisturbed(schedule: Schedule, dueMs: number, endedUs: number): boolean {
-  const { history, saves, calls, jump, isLossy } = schedule;
+  const { history, calls, jump, isLossy } = schedule;
   const [call, again] = calls.get(dueMs) ?? [];
   const dueUs = virtualUsOf(dueMs);
   const isNear = (entry: SimHistory[number]): boolean =>
@@ -155,10 +156,26 @@ function isUndisturbed(schedule: Schedule, dueMs: number, endedUs: number): bool
     entry.atUs < endedUs + NEAR_US &&
     entry.untilUs > dueUs - NEAR_US;
   const isInTime = call !== undefined && call.atUs - dueUs < NEAR_US / 2 && again === undefined;
-  // A drain is recorded when it begins, but its controller may hand over many seconds later.
-  const term = firstSaveOf(queueKeyOf(call?.run ?? ''), saves)?.term ?? Infinity;
-  const hasFailedOver = saves.some((save) => save.term > term && save.atUs < endedUs + NEAR_US);
-  return isInTime && jump === undefined && !isLossy && !hasFailedOver && !history.some(isNear);
+  return isInTime && jump === undefined && !isLossy && !history.some(isNear);
+}
+
+/**
+ * [SIM20] Whether a new controller took over before the run's own controller had skipped or run a later time.
+ * `isUndisturbed` misses this, because a drain is recorded when it begins and may hand over seconds later.
+ */
+function isLeftToNextController(
+  { saves, calls }: Schedule,
+  dueMs: number,
+  endedUs: number,
+): boolean {
+  const accepted = firstSaveOf(queueKeyOf(calls.get(dueMs)?.[0]?.run ?? ''), saves);
+  const markKey = accepted?.keys.find((key) => key.startsWith(MARK_PREFIX));
+  if (accepted === undefined || markKey === undefined) return false;
+  const later = saves.slice(saves.indexOf(accepted) + 1);
+  const hasDecided = firstSaveOf(markKey, later)?.term === accepted.term;
+  return (
+    !hasDecided && later.some(({ term, atUs }) => term > accepted.term && atUs < endedUs + NEAR_US)
+  );
 }
 
 function* notGoingOn({ step, effects, saves, calls, jump, meet }: Schedule): Iterable<Violation> {

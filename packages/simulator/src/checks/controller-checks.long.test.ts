@@ -107,17 +107,20 @@ test('[SVC8] the times during a slow run are skipped, and so are those that are 
   expect(judgeSchedule([...before, ...runAt(2, { atMs: 1_600 })])).toEqual(['not-skipped']);
 });
 
-test('[SVC8] the missed times run if the controller changes during a slow run', () => {
+test('[SIM20] a time during a slow run may run only if the next controller had to decide on it', () => {
   const [accepted, call, ended] = runAt(1, { tookMs: 2_500 });
-  const next = runAt(2, { atMs: 3_600 }).map((entry) => ({ ...entry, atUs: 3_600_000, term: 2 }));
-  expect(
-    judgeSchedule([accepted, call, { ...ended, term: 2 }, ...next], { workMs: 2_500 }),
-  ).toEqual([]);
-  const sameTerm = next.map((entry) => ({ ...entry, term: accepted.term }));
-  const muchLater = { ...saved(9_000, []), term: 2 };
-  expect(judgeSchedule([accepted, call, ended, ...sameTerm, muchLater], { workMs: 2_500 })).toEqual(
-    ['not-skipped'],
-  );
+  const nextIn = (term) =>
+    runAt(2, { atMs: 3_600 }).map((entry) => ({ ...entry, atUs: 3_600_000, term }));
+  const judge = (...rest) => judgeSchedule([accepted, call, ...rest], { workMs: 2_500 });
+  expect(judge({ ...ended, term: 2 }, ...nextIn(2))).toEqual([]);
+  expect(judge(ended, ...nextIn(2))).toEqual([]);
+  expect(judge(saved(2_000, ['schedule/other']), ended, ...nextIn(2))).toEqual([]);
+  // The first controller has run the time itself, or has already skipped it.
+  expect(judge(ended, ...nextIn(1), saved(3_700, [], 2))).toEqual(['not-skipped']);
+  expect(judge(ended, saved(3_550, ['schedule/x']), ...nextIn(2))).toEqual(['not-skipped']);
+  // The first controller had seconds in which to skip the time.
+  const muchLater = nextIn(2).map((entry) => ({ ...entry, atUs: 9_000_000 }));
+  expect(judge(ended, ...muchLater)).toEqual(['not-skipped']);
 });
 
 test('[SIM20] only the controller that has seen a slow run may skip the times during it', () => {
