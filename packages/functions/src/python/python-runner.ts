@@ -155,7 +155,9 @@ export class PythonRunner implements Runner {
     // The result may have arrived while this thread was busy, so the sockets are read first.
     host.wakeAfter(active, leftMs, () =>
       setImmediate(() =>
-        gate.advance(() => this.#fail(active, running.withRefusal(timeoutFailure(definition)))),
+        gate.advance(() =>
+          this.#fail(active, running.withRefusal(timeoutFailure(definition, leftMs))),
+        ),
       ),
     );
     const finished = (outcome: Outcome, instance: 'keep' | 'discard'): void => {

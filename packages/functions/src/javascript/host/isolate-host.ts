@@ -113,6 +113,8 @@ class ActiveCall extends PooledCall<Realm> {
   /** The function's outcome, while the call waits for the rest of its work. */
   returned: Outcome | undefined;
   awaitedWaits: AwaitedWaits = 'late';
+  /** The time that the function had when it was first called. 0 until then. */
+  allowedMs = 0;
   /** Set once the call's web stream is closed, in running time. */
   graceEndMs: number | undefined;
   /** CPU time of the call's entries. Measured only under a time slice in a limited space. */
@@ -265,14 +267,19 @@ class IsolateRunner implements Runner {
   }
 
   makeCall(parts: CallParts): ActiveCall {
-    return new ActiveCall(parts);
+    const active = new ActiveCall(parts);
+    // A load that is only checked has the function's whole limit, and its timeout names that limit.
+    if (this.#loadsOnly) active.allowedMs = active.call.definition.timeoutMs;
+    return active;
   }
 
   begin(active: ActiveCall, instance: Realm): void {
     const { definition, id, arguments: values, decodedArguments } = active.call;
     active.call.meter?.setWaitsForInstance(false);
     active.instance = instance;
-    active.deadlineMs = Math.min(active.deadlineMs, this.#host.runningMs() + definition.timeoutMs);
+    const nowMs = this.#host.runningMs();
+    active.allowedMs ||= Math.min(active.deadlineMs - nowMs, definition.timeoutMs);
+    active.deadlineMs = Math.min(active.deadlineMs, nowMs + definition.timeoutMs);
     const { next, onWait } = active.call;
     const startList = (timeoutMs: number): void =>
       instance.startList(active.slot, values, timeoutMs, this.#handOver);
@@ -406,7 +413,8 @@ class IsolateRunner implements Runner {
           this.#host.handOver(active, next);
           this.#hasHandedOver = true;
           active.logLines = 0;
-          active.deadlineMs = this.#host.runningMs() + Math.min(leftMs, definition.timeoutMs);
+          active.allowedMs = Math.min(leftMs, definition.timeoutMs);
+          active.deadlineMs = this.#host.runningMs() + active.allowedMs;
           this.#watch?.leave();
           this.#watch?.enter(next.id, this.#limitMs, this.#watchedName);
           let texts = `${active.slot}\v`;
@@ -436,7 +444,8 @@ class IsolateRunner implements Runner {
     );
     if (leftMs <= 0) {
       const explain = active.returned === undefined ? timeoutFailure : unfinishedFailure;
-      this.#host.interrupt(active, { status: 'failed', failure: explain(definition) });
+      const failure = explain(definition, active.allowedMs);
+      this.#host.interrupt(active, { status: 'failed', failure });
       return;
     }
     // In a limited space, a loop that yields now and then uses up its slice too.
@@ -495,10 +504,10 @@ class IsolateRunner implements Runner {
   }
 
   #fail(active: ActiveCall, error: unknown, spent: EntryTime): void {
-    const { call, refusals } = active;
+    const { call, refusals, allowedMs } = active;
     const sandbox = active.instance?.sandbox;
     const isDisposed = sandbox?.isDisposed ?? false;
-    const end = { ...spent, isDisposed, isStopped: this.#entryLimit.isExceeded };
+    const end = { ...spent, allowedMs, isDisposed, isStopped: this.#entryLimit.isExceeded };
     const { failure, isBroken } = entryFailure(call.definition, error, end);
     // Microtasks and unhandled rejections come at the end of an entry, and may be those of any of its calls.
     if (this.#hasHandedOver && (!isBroken || active.outcome !== undefined)) {
@@ -560,7 +569,8 @@ class IsolateRunner implements Runner {
   #expire(active: ActiveCall): void {
     const ofWaiting = active.mayAwaitDropped ? stalledFailure : timeoutFailure;
     const explain = active.returned === undefined ? ofWaiting : unfinishedFailure;
-    this.#host.interrupt(active, { status: 'failed', failure: explain(active.call.definition) });
+    const failure = explain(active.call.definition, active.allowedMs);
+    this.#host.interrupt(active, { status: 'failed', failure });
   }
 
   #request(

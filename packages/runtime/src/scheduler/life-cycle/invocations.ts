@@ -767,7 +767,8 @@ export class Invocations {
     if (judged.type === 'run-again')
       this.#restart(invocation, { cause: 'excuse', reason: lostReason(judged.cause) });
     // `#fail` classifies the timeout again, since it may first have to wait for a commit.
-    else this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation) });
+    else
+      this.#fail(invocation, { type: 'timeout', detail: timeoutDetail(invocation, this.#options) });
   }
 
   #judge(invocation: Invocation, occasion: Occasion): Judgement {

@@ -4,12 +4,17 @@
  */
 import type { Ports } from '../../ports/ports.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
-import { placementInProgress } from '../state/attempt.ts';
+import { placementInProgress, scheduleOf } from '../state/attempt.ts';
 import type { Invocation } from '../state/invocation.ts';
 import { workersOf } from '../state/placement.ts';
 import { deadlineUsOf, requestedDeadlineUs } from '../state/run-time.ts';
 import type { Fleet } from '../workers/fleet.ts';
 import { freeWaitUs, type Occasion, type TimeFacts } from './judge-timeout.ts';
+
+/** A wait is named as a cause if it has taken more than this share of a space's time limit. */
+const NAMED_WAIT_SHARE = 1 / 10;
+/** A loop is suggested only if one call has blocked its worker for more than this share of that limit. */
+const LOOP_SHARE = 1 / 2;
 
 export interface FaultContext {
   readonly ports: Pick<Ports, 'clock'>;
@@ -56,7 +61,7 @@ function heldUpUs({ id, attempt }: Invocation, fleet: Fleet, nowUs: number): num
 }
 
 /** Says what the invocation was waiting for at its deadline. */
-export function timeoutDetail(invocation: Invocation): string {
+export function timeoutDetail(invocation: Invocation, context: FaultContext): string {
   const { timeoutMs, plan } = invocation;
   const { state, results } = invocation.attempt;
   const sinks = results.awaited();
@@ -66,6 +71,40 @@ export function timeoutDetail(invocation: Invocation): string {
   const awaited = state.status === 'merging' ? 'Merging what its sinks had seen' : named;
   const late = `${awaited} did not finish within`;
   return deadlineUsOf(invocation) < requestedDeadlineUs(invocation)
-    ? `${late} ${plan.limits.runningMs} ms, the limit in this space. Look for a loop that does not end.`
+    ? `${late} ${plan.limits.runningMs} ms, the limit in this space. ${causeAtLimit(invocation, context)}`
     : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
+}
+
+/**
+ * The known cause of an attempt's reaching its space's time limit, with the remedy. The limit counts from the
+ * placement, so reaching it does not show that a function has begun.
+ */
+function causeAtLimit(invocation: Invocation, { ports, fleet }: FaultContext): string {
+  const { id, attempt, plan } = invocation;
+  if (attempt.state.status === 'pinning')
+    return 'It was waiting for storage, and no function had begun. Try again.';
+  const nowUs = ports.clock.nowUs();
+  const limitMs = plan.limits.runningMs;
+  for (const worker of workersOf(scheduleOf(attempt))) {
+    const call = fleet.worker(worker)?.computing;
+    if (call?.invocation !== id || call.attempt !== attempt.number) continue;
+    const forMs = Math.round((nowUs - call.sinceUs) / 1_000);
+    // The watchdog measures by the clock, so a loop looks the same as a load that is short of CPU time.
+    if (forMs > LOOP_SHARE * limitMs)
+      return (
+        `For the last ${forMs} ms, ${call.node} was computing or loading code. ` +
+        'A cold start can take that long on a busy server, so try again. ' +
+        'If it happens every time, look for a loop that does not end.'
+      );
+  }
+  const heldUpMs = Math.round(heldUpUs(invocation, fleet, nowUs) / 1_000);
+  const stalledMs = Math.round(Math.max(attempt.stalledUs, attempt.totalStalledUs) / 1_000);
+  if (Math.max(heldUpMs, stalledMs) > NAMED_WAIT_SHARE * limitMs)
+    return heldUpMs > stalledMs
+      ? `Another run blocked its worker for ${heldUpMs} ms. Try again.`
+      : `It waited at least ${stalledMs} ms for storage or for an instance of a function. Try again.`;
+  return (
+    'That time includes cold starts and all waits. If the server was busy, try again. ' +
+    'Otherwise do less in one run.'
+  );
 }
