@@ -62,6 +62,17 @@ describe('simulated store', () => {
     expect(outcomes).toContain('1 acknowledged, 2 on disk');
   });
 
+  test('a burst of saves shares its syncs, as in the real store, and still lands in order', async () => {
+    const disk = new SimDisk();
+    const { queue, store, finish } = storeOn(disk);
+    const landed: string[] = [];
+    disk.onSaved = (entries) => landed.push(...entries.map(({ key }) => key));
+    const keys = Array.from({ length: 500 }, (_, index) => `${index}`);
+    await finish(Promise.all(keys.map((key) => store.save([{ key, bytes: bytes('') }]))));
+    expect(landed).toEqual(keys);
+    expect(queue.nowUs).toBeLessThanOrEqual(8 * 900);
+  });
+
   test('scan gives a range in key order, and stored bytes are copies', async () => {
     const { store, finish } = storeOn(new SimDisk());
     const mine = bytes('x');

@@ -16,6 +16,13 @@ import { drawChance, drawInteger, type Range } from './draws.ts';
 import type { EventQueue } from './event-queue.ts';
 import type { SimLifetime } from './sim-lifetime.ts';
 
+/**
+ * The real store takes all waiting saves into its next sync, so a burst does not queue for one sync each. The
+ * simulated store does that only when this many syncs are waiting, so that neighbouring saves still land at
+ * different times.
+ */
+const WAITING_SYNCS_MAX = 8;
+
 /** The state that survives a crash. */
 export class SimDisk {
   readonly entries = new Map<string, Uint8Array>();
@@ -57,7 +64,8 @@ export class SimStore implements Store {
   readonly #options: SimStoreOptions;
   /** Changes in progress, oldest first. */
   readonly #unsynced: Change[] = [];
-  #syncedUntilUs = 0;
+  /** When each sync ends. Those that have ended are dropped at the next save. */
+  #syncEndsUs: number[] = [];
 
   constructor(options: SimStoreOptions) {
     this.#options = options;
@@ -133,14 +141,25 @@ export class SimStore implements Store {
   #change(change: Change): Promise<void> {
     const { queue, lifetime } = this.#options;
     this.#unsynced.push(change);
-    this.#syncedUntilUs = Math.max(this.#syncedUntilUs, queue.nowUs) + this.#delayUs();
+    const syncedUs = this.#joinSync();
     return new Promise((resolve) => {
-      queue.at(this.#syncedUntilUs, () => {
+      queue.at(syncedUs, () => {
         if (!lifetime.isAlive) return;
         this.#applyOldest();
         lifetime.run(queue, resolve);
       });
     });
+  }
+
+  /** Returns the time at which a save that is made now becomes durable. */
+  #joinSync(): number {
+    const { nowUs } = this.#options.queue;
+    this.#syncEndsUs = this.#syncEndsUs.filter((endUs) => endUs > nowUs);
+    const lastUs = this.#syncEndsUs.at(-1) ?? nowUs;
+    if (this.#syncEndsUs.length >= WAITING_SYNCS_MAX) return lastUs;
+    const endUs = lastUs + this.#delayUs();
+    this.#syncEndsUs.push(endUs);
+    return endUs;
   }
 
   #keysWith(prefix: string): readonly string[] {
