@@ -33,3 +33,14 @@ test.each([
 ])('a call that loads for %i ms of the %i ms left says: %s', async (loadMs, leftMs, expected) => {
   expect(await detailAfter(loadMs, leftMs)).toContain(expected);
 });
+
+test('the time before a call is named as a cause only if it took most of the limit', async () => {
+  expect(await detailAfter(1_900, 2_000)).toContain('cold starts');
+  expect(await detailAfter(5, 2_000)).toBe(
+    'The function f was stopped after 1995 of its 2000 ms, because the time of its run or its caller was up.',
+  );
+});
+
+test("a cold start that runs out of time names the function's limit", async () => {
+  expect(await detailAfter(2_000, 2_000)).toContain('may take at most 2000 ms');
+});
