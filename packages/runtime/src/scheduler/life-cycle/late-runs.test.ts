@@ -19,11 +19,31 @@ function startRun() {
     });
   function detailAtLimit() {
     stage.advance(100);
+    if (stage.take('outbound-end').length > 0)
+      scheduler.receive({ type: 'scheduler.outbound-ended', invocation: 'i' });
     const [answer] = stage.take('invoked');
     expect(answer?.failure?.type).toBe('timeout');
     return answer?.failure?.detail;
   }
-  return { scheduler, blockWorker, detailAtLimit };
+  const sendPost = () => {
+    const fetch = {
+      method: 'POST',
+      url: '',
+      headers: [],
+      isBase64Encoded: false,
+      redirect: 'follow',
+    };
+    scheduler.receive({
+      ...{ type: 'scheduler.outbound', request: 1, from: 'executor' },
+      ...{
+        invocation: 'i',
+        attempt: 2,
+        node: 'a',
+        ask: { type: 'fetch', fetch, timeoutMs: 1_000 },
+      },
+    });
+  };
+  return { scheduler, blockWorker, sendPost, detailAtLimit };
 }
 
 test('a run that was not seen computing is told of its cold start, and not of a loop', () => {
@@ -64,4 +84,17 @@ test('a run whose call has computed for most of the time is told of both possibl
   expect(detailAtLimit()).toMatch(
     /For the last 1800 ms, a was computing or loading code\..*cold start.*every time, look for a loop/u,
   );
+});
+
+test.each([
+  ['no known cause', undefined],
+  ['a call of its own', 'i'],
+  ['another run', 'other'],
+])('a run that has sent a POST is not told to try again after %s', (_, blocker) => {
+  const { blockWorker, sendPost, detailAtLimit } = startRun();
+  sendPost();
+  if (blocker !== undefined) blockWorker(blocker, 1_700);
+  const detail = detailAtLimit();
+  expect(detail).not.toMatch(/try again/iu);
+  expect(detail).toContain('a new request would repeat');
 });

@@ -15,6 +15,8 @@ import { freeWaitUs, type Occasion, type TimeFacts } from './judge-timeout.ts';
 const NAMED_WAIT_SHARE = 1 / 10;
 /** A loop is suggested only if one call has blocked its worker for more than this share of that limit. */
 const LOOP_SHARE = 1 / 2;
+const EFFECTS_WARNING =
+  'The run may already have committed or sent something, which a new request would repeat.';
 
 export interface FaultContext {
   readonly ports: Pick<Ports, 'clock'>;
@@ -70,19 +72,28 @@ export function timeoutDetail(invocation: Invocation, context: FaultContext): st
   const named = sinks.join(', ') + (isAfterOthers ? ', or an earlier node,' : '');
   const awaited = state.status === 'merging' ? 'Merging what its sinks had seen' : named;
   const late = `${awaited} did not finish within`;
-  return deadlineUsOf(invocation) < requestedDeadlineUs(invocation)
-    ? `${late} ${plan.limits.runningMs} ms, the limit in this space. ${causeAtLimit(invocation, context)}`
-    : `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
+  if (deadlineUsOf(invocation) >= requestedDeadlineUs(invocation))
+    return `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
+  const { cause, retryAdvice } = causeAtLimit(invocation, context);
+  const advice = invocation.externalEffects.hasEffects === true ? EFFECTS_WARNING : retryAdvice;
+  return `${late} ${plan.limits.runningMs} ms, the limit in this space. ${cause} ${advice}`;
+}
+
+interface CauseAtLimit {
+  readonly cause: string;
+  /** Only for a run without external effects, because a new request would repeat them. */
+  readonly retryAdvice: string;
 }
 
 /**
- * The known cause of an attempt's reaching its space's time limit, with the remedy. The limit counts from the
- * placement, so reaching it does not show that a function has begun.
+ * The known cause of an attempt's reaching its space's time limit. The limit counts from the placement, so
+ * reaching it does not show that a function has begun.
  */
-function causeAtLimit(invocation: Invocation, { ports, fleet }: FaultContext): string {
+function causeAtLimit(invocation: Invocation, { ports, fleet }: FaultContext): CauseAtLimit {
   const { id, attempt, plan } = invocation;
+  const retryAdvice = 'Try again.';
   if (attempt.state.status === 'pinning')
-    return 'It was waiting for storage, and no function had begun. Try again.';
+    return { cause: 'It was waiting for storage, and no function had begun.', retryAdvice };
   const nowUs = ports.clock.nowUs();
   const limitMs = plan.limits.runningMs;
   for (const worker of workersOf(scheduleOf(attempt))) {
@@ -91,20 +102,26 @@ function causeAtLimit(invocation: Invocation, { ports, fleet }: FaultContext): s
     const forMs = Math.round((nowUs - call.sinceUs) / 1_000);
     // The watchdog measures by the clock, so a loop looks the same as a load that is short of CPU time.
     if (forMs > LOOP_SHARE * limitMs)
-      return (
-        `For the last ${forMs} ms, ${call.node} was computing or loading code. ` +
-        'A cold start can take that long on a busy server, so try again. ' +
-        'If it happens every time, look for a loop that does not end.'
-      );
+      return {
+        cause:
+          `For the last ${forMs} ms, ${call.node} was computing or loading code. ` +
+          'A cold start can take that long on a busy server. ' +
+          'If it happens every time, look for a loop that does not end.',
+        retryAdvice: 'Otherwise try again.',
+      };
   }
   const heldUpMs = Math.round(heldUpUs(invocation, fleet, nowUs) / 1_000);
   const stalledMs = Math.round(Math.max(attempt.stalledUs, attempt.totalStalledUs) / 1_000);
-  if (Math.max(heldUpMs, stalledMs) > NAMED_WAIT_SHARE * limitMs)
-    return heldUpMs > stalledMs
-      ? `Another run blocked its worker for ${heldUpMs} ms. Try again.`
-      : `It waited at least ${stalledMs} ms for storage or for an instance of a function. Try again.`;
-  return (
-    'That time includes cold starts and all waits. If the server was busy, try again. ' +
-    'Otherwise do less in one run.'
-  );
+  if (Math.max(heldUpMs, stalledMs) > NAMED_WAIT_SHARE * limitMs) {
+    const cause =
+      heldUpMs > stalledMs
+        ? `Another run blocked its worker for ${heldUpMs} ms.`
+        : `It waited at least ${stalledMs} ms for storage or for an instance of a function.`;
+    return { cause, retryAdvice };
+  }
+  return {
+    cause:
+      'That time includes cold starts and all waits. Unless the server was busy, do less in one run.',
+    retryAdvice: 'If it was busy, try again.',
+  };
 }
