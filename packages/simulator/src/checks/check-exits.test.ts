@@ -89,7 +89,7 @@ test('[SIM28] overloaded needs no fault only as the refusal of a 202, which call
   expect(judged(parcel, accepted('failed', 'overloaded'), HANDLED)).toEqual(['broken-exit']);
 });
 
-test('[SIM26] a retry is refused only if the commit of its run has taken effect', () => {
+test('[SIM26] a retry is refused after a commit, but not after a failure that has committed nothing', () => {
   const retry = { ...requested, what: 'retry', outcome: 'retry-does-not-fit' };
   const history = [...accepted('failed', 'function-failed'), retry];
   expect(judged({ commits: true }, history, CREDIT, HANDLED)).toEqual([]);
@@ -98,8 +98,14 @@ test('[SIM26] a retry is refused only if the commit of its run has taken effect'
 
 test('[SIM37] a retry is also refused if the failure says that the outcome of the commit is unknown', () => {
   const retry = { ...requested, what: 'retry', outcome: 'retry-does-not-fit' };
-  const after = (detail) =>
-    judged({ commits: true }, [...accepted('failed', 'stream-broken', detail), retry], HANDLED);
-  expect(after(UNCONFIRMED_COMMIT.detail)).toEqual([]);
-  expect(after('What it did before that call is committed.')).toEqual(['refused-retry']);
+  const fault = { kind: 'disturbance', atUs: 2, untilUs: 3 };
+  const after = (detail, ...faults) =>
+    judged(
+      { commits: true },
+      [...accepted('failed', 'stream-broken', detail), retry, ...faults],
+      HANDLED,
+    );
+  expect(after(UNCONFIRMED_COMMIT.detail, fault)).toEqual([]);
+  expect(after(UNCONFIRMED_COMMIT.detail)).toEqual(['refused-retry']);
+  expect(after('What it did before that call is committed.', fault)).toEqual(['refused-retry']);
 });

@@ -18,6 +18,7 @@ interface Facts {
   readonly effects: EffectsEntry;
   /** Whether no fault was near while the request was open. */
   readonly isCalm: (request: RequestedEntry) => boolean;
+  readonly hasFaults: boolean;
   readonly meet: Meet;
 }
 
@@ -29,10 +30,12 @@ export function checkExits(
   const effects = history.find((entry) => entry.kind === 'effects');
   if (effects === undefined) return [];
   const isCalm = calmRequestsIn(history, { network });
+  const hasFaults =
+    (network.lossShare ?? 0) > 0 || history.some(({ kind }) => kind === 'disturbance');
   return clients
     .flat()
     .filter((step) => step.do === 'exits')
-    .flatMap((step) => violationsOfStep(step, history, { effects, isCalm, meet }));
+    .flatMap((step) => violationsOfStep(step, history, { effects, isCalm, hasFaults, meet }));
 }
 
 /** `ok`, the type of its failure, or `unanswered`. */
@@ -58,7 +61,7 @@ function outcomeOf(
 function violationsOfStep(
   step: ExitStep,
   history: SimHistory,
-  { effects, isCalm, meet }: Facts,
+  { effects, isCalm, hasFaults, meet }: Facts,
 ): readonly Violation[] {
   const violations: Violation[] = [];
   const countIn = (part: 'credits' | 'usage', name: string): number =>
@@ -111,8 +114,8 @@ function violationsOfStep(
     }
     if (run.commits && firstExit !== undefined && credits === 0)
       broken('unpaid-exit', 'has continued after cloud.commit(), and its credit is not taken');
-    // SIM37: a retry could repeat a commit whose outcome is unknown.
-    if (retry === 'retry-does-not-fit' && credits === 0 && isUnconfirmed !== true)
+    // SIM37: a retry could repeat a commit whose outcome is unknown. Only a fault can hide that outcome.
+    if (retry === 'retry-does-not-fit' && credits === 0 && !(isUnconfirmed === true && hasFaults))
       broken('refused-retry', 'was refused its retry, although it has committed nothing');
     if (isCalledAfter === true && run.commits)
       broken('ran-after-commit', 'was called again after cloud.commit()');
