@@ -84,10 +84,10 @@ export function decideRead(input: ReadInput): ReadDecision {
   // The own write alone would be a value that the key never had. The other kind may have been deleted since
   // this cache received it, so storage is asked before the read fails.
   if (isMismatch(joined)) {
-    const { rule, found } = decision;
-    return input.storeAsked
-      ? { kind: 'fail', rule, failure: mismatchFailure(key, joined.mismatch) }
-      : { kind: 'fetch-store', rule, found };
+    const { rule, found, capsule } = decision;
+    if (!input.storeAsked) return { kind: 'fetch-store', rule, found };
+    const failure = mismatchFailure(key, joined.mismatch);
+    return { kind: 'fail', rule, failure, version: versionOf(capsule) };
   }
   return { ...decision, capsule: withoutGaps(joined, decision.capsule), read: decision.capsule };
 }

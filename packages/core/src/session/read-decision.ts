@@ -94,7 +94,12 @@ export type ReadDecision =
     })
   | (Reasoned & { readonly kind: 'fetch-upstream'; readonly holders: readonly CacheId[] })
   | (Reasoned & { readonly kind: 'fetch-store' })
-  | (Reasoned & { readonly kind: 'fail'; readonly failure: Failure })
+  | (Reasoned & {
+      readonly kind: 'fail';
+      readonly failure: Failure;
+      /** The version of the key that has caused the failure. */
+      readonly version: VectorClock;
+    })
   | (Reasoned & {
       readonly kind: 'restart';
       /** The versions that the next attempt's reads must cover, if this attempt's were too old. */

@@ -31,6 +31,13 @@ export function recordValidated(session: Session, key: Key, version: VectorClock
   return { ...session, validated: writableMap(validated, false).set(key, version) };
 }
 
+/**
+ * Records the version that has caused a `lattice-mismatch`, if the level validates all reads. A function that
+ * catches the error has learned the key's kind, and may act on it after another run has deleted the key.
+ */
+export const recordMismatch = (session: Session, key: Key, version: VectorClock): Session =>
+  levelTraits[session.level].validatesAll ? recordValidated(session, key, version) : session;
+
 /** The `validated` of two merged sessions, as fields to spread over the first. */
 export function validatedByEither(a: Session, b: Session): Pick<Session, 'validated'> {
   if (b.validated === undefined) return {};
