@@ -5,11 +5,11 @@ import { startScheduler } from '../../testkit/scheduler-stage.ts';
 const LATE = 'a, b did not finish within 2000 ms, the limit in this space.';
 
 /** A run in a space, 100 ms before its limit. */
-function startRun() {
+function startRun(id = 'i') {
   const { scheduler, stage, invoke, cutOff } = startScheduler(1, 1);
-  invoke('s', 'i', '', 30_000);
+  invoke('s', id, '', 30_000);
   // The second attempt has no time slice.
-  cutOff('i');
+  cutOff(id);
   stage.advance(1_900);
   const blockWorker = (invocation: string, forMs: number, attempt = 2) =>
     scheduler.receive({
@@ -97,4 +97,8 @@ test.each([
   const detail = detailAtLimit();
   expect(detail).not.toMatch(/try again/iu);
   expect(detail).toContain('a new request would repeat');
+});
+
+test('a run that has continued after a wait is not told to try again', () => {
+  expect(startRun('i~2').detailAtLimit()).toContain('a new request would repeat');
 });

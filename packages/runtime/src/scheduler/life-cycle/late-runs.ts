@@ -2,10 +2,11 @@
  * Collects the facts that `judgeTimeout` needs about a run that has timed out, and builds the timeout's
  * message.
  */
+import { segmentOfId } from '@stormglass/core';
 import type { Ports } from '../../ports/ports.ts';
 import type { FunctionHistory } from '../placement/function-history.ts';
 import { placementInProgress, scheduleOf } from '../state/attempt.ts';
-import type { Invocation } from '../state/invocation.ts';
+import { type Invocation, mayHaveSent } from '../state/invocation.ts';
 import { workersOf } from '../state/placement.ts';
 import { deadlineUsOf, requestedDeadlineUs } from '../state/run-time.ts';
 import type { Fleet } from '../workers/fleet.ts';
@@ -75,9 +76,15 @@ export function timeoutDetail(invocation: Invocation, context: FaultContext): st
   if (deadlineUsOf(invocation) >= requestedDeadlineUs(invocation))
     return `${late} ${timeoutMs} ms. Raise "timeoutMs", or look for a function that waits.`;
   const { cause, retryAdvice } = causeAtLimit(invocation, context);
-  const advice = invocation.externalEffects.hasEffects === true ? EFFECTS_WARNING : retryAdvice;
+  const advice = mayHaveEffects(invocation) ? EFFECTS_WARNING : retryAdvice;
   return `${late} ${plan.limits.runningMs} ms, the limit in this space. ${cause} ${advice}`;
 }
+
+/** Includes the segments before a wait, which have committed, and the requests of earlier tries. */
+const mayHaveEffects = (invocation: Invocation): boolean =>
+  invocation.externalEffects.hasEffects === true ||
+  mayHaveSent(invocation) ||
+  segmentOfId(invocation.id).segment > 1;
 
 interface CauseAtLimit {
   readonly cause: string;
