@@ -107,7 +107,8 @@ export interface Session {
   readonly lasting?: Lasting | undefined;
   /**
    * Versions that the commit validates in addition to `reads`: the keys of `cloud.update`, and at
-   * `serializable` the keys that were put without being read. Absent if there are none.
+   * `serializable` the keys that were put without being read or caused a `lattice-mismatch`. Absent if there
+   * are none.
    */
   readonly validated?: ReadonlyMap<Key, VectorClock> | undefined;
   /** For each validated key, the path of the call that made the session's latest write to it. */

@@ -7,6 +7,7 @@ import {
   emptySession,
   encodeSessionToken,
   NO_DEPENDENCIES,
+  recordMismatch,
   recordRead,
   recordWrite,
   registerOf,
@@ -85,6 +86,35 @@ test('[EXEC4] a write that is refused after the function has returned fails it',
   stage.executor.receive({ type: 'cache.write-result', request, session, failure });
   expect(stage.take('executor.trigger')).toEqual([]);
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure }]);
+});
+
+test('after cloud.commit(), a refused merge is tried again under the lock of its key', () => {
+  const stage = new ExecutorStage('w1', 'serializable');
+  stage.start({ nodes: [{ id: 'f', function: 'f' }], edges: [] });
+  const [call] = stage.calls;
+  const replies: CloudReply[] = [];
+  call.request({ type: 'commit' }, () => undefined);
+  const [{ invocation, attempt, node, flush }] = stage.take('scheduler.flush');
+  stage.executor.receive({ type: 'executor.flushed', invocation, attempt, node, flush });
+  const operand = { kind: 'counter', add: 1 };
+  call.request({ type: 'merge', key: 'k', operand }, (reply) => replies.push(reply));
+  const failure = { type: 'lattice-mismatch', detail: 'k holds a register.' };
+  const refuse = (writer) => {
+    const [{ request, session: sent }] = stage.take('cache.write');
+    const session = recordMismatch(sent, 'k', clockOf([[writer, 1]]));
+    stage.executor.receive({ type: 'cache.write-result', request, session, failure });
+  };
+
+  refuse('before the lock');
+  expect(replies).toEqual([]);
+  const [{ request, ask }] = stage.take('scheduler.outbound');
+  expect(ask).toEqual({ type: 'lock', key: 'k' });
+  stage.executor.receive({ type: 'executor.locked', request });
+  refuse('under the lock');
+  expect(replies).toMatchObject([{ status: 'refused', failure }]);
+  call.finished({ status: 'returned', value: '1' });
+  const [{ session }] = stage.take('scheduler.sink');
+  expect(session.validated.get('k')).toEqual(clockOf([['under the lock', 1]]));
 });
 
 test('[EXEC2] a lost worker causes a restart only if one of its triggers is missing', () => {

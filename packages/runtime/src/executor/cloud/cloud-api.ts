@@ -55,7 +55,13 @@ import { StepQueue } from '../../turns/step-queue.ts';
 import { CallStream, listensFromStart } from './call-stream.ts';
 import type { EffectGate } from './effect-gate.ts';
 import { Flushes } from './flushes.ts';
-import { mustTakeTurn, noteEarlyReads, takeTurn, withLocks } from './in-turn.ts';
+import {
+  mustTakeTurn,
+  needsLockForRefusal,
+  noteEarlyReads,
+  takeTurn,
+  withLocks,
+} from './in-turn.ts';
 import { expiryText, keptExpiryMs, onReadForUpdate } from './kept-expiry.ts';
 import { type KeyLister } from './key-lister.ts';
 import { KeyOrder } from '../attempt/key-order.ts';
@@ -886,13 +892,23 @@ export class CloudApi {
     call.keyOrder ??= new KeyOrder(this.#pieces);
     call.keyOrder.write(key, (end) => {
       if (isOvertaken(call, key, write)) call.session = { ...call.session, putSideBySide: key };
-      const base = call.session;
-      this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
-        call.writesWaiting -= 1;
-        call.flushedWrites?.noteWritten(key);
-        const next = failure === undefined ? recordWriter(session, key, call.path) : session;
-        if (this.#joinSession(call, base, next)) end(() => this.#answerWrite(call, failure, reply));
-      });
+      const send = (): void => {
+        const base = call.session;
+        this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
+          if (needsLockForRefusal(call, key, failure)) {
+            withLocks(call, { keys: [key], isRead: false }, this.#options.outbound, () => {
+              if (call.onSettled === undefined) send();
+            });
+            return;
+          }
+          call.writesWaiting -= 1;
+          call.flushedWrites?.noteWritten(key);
+          const next = failure === undefined ? recordWriter(session, key, call.path) : session;
+          if (this.#joinSession(call, base, next))
+            end(() => this.#answerWrite(call, failure, reply));
+        });
+      };
+      send();
     });
   }
 
