@@ -33,6 +33,7 @@ import type { Replication } from '../replicas/replication.ts';
 import type { Saved } from '../values/group-commit.ts';
 import type { NodeValues } from '../values/node-values.ts';
 import type { Prepares } from './prepares.ts';
+import { refuseWhenReadable } from './refuse-when-readable.ts';
 import { type Validation, withoutRanges } from './validation.ts';
 
 /** The failure of a commit whose predecessor was refused. Its waiting requesters get no reply. */
@@ -189,7 +190,7 @@ export class Merges {
               : undefined))
           : undefined;
       if (broken !== undefined && !isApplied(before, incoming)) {
-        done([], broken);
+        refuseWhenReadable(this.#parts.values, broken, () => done([], broken));
         return undefined;
       }
       if (after !== before) {

@@ -10,6 +10,7 @@ import type { WriteAdmission } from '../admission/write-admission.ts';
 import { storeKeyOf } from '../records/store-key.ts';
 import type { Replication } from '../replicas/replication.ts';
 import type { NodeValues } from '../values/node-values.ts';
+import { refuseWhenReadable } from './refuse-when-readable.ts';
 import type { Validation } from './validation.ts';
 
 interface PreparesParts {
@@ -77,7 +78,9 @@ export class Prepares {
     const { groupCommit } = this.#parts.values;
     const onSaved = (refused?: Failure): void => done(failure ?? refused);
     const unsaved = request.offers.filter((offer) => this.#countsOnPending(offer));
-    if (unsaved.length === 0) done(failure);
+    if (unsaved.length === 0 && failure !== undefined)
+      refuseWhenReadable(this.#parts.values, failure, () => done(failure));
+    else if (unsaved.length === 0) done(undefined);
     else if (unsaved.every(({ condition }) => condition?.ifVersion !== undefined))
       groupCommit.afterUnsaved(onSaved);
     else groupCommit.save([], [], onSaved);

@@ -2,6 +2,7 @@
 import {
   type Capsule,
   clockOf,
+  deletion,
   EMPTY_CLOCK,
   NO_DEPENDENCIES,
   registerOf,
@@ -167,6 +168,29 @@ test('[STO16] a late copy of a refused put is refused too, although there is roo
   nodes[0]!.receive({ ...put, writes: [['a', sibling('api', '1')]] });
   expect([await answers(), await keys()]).toEqual([['storage-full'], []]);
 });
+
+// The run restarts at once, and would be refused again for as long as its cache cannot read the delete.
+test.each([
+  ['one node', ['b']],
+  ['two nodes', ['a', 'b']],
+])(
+  'a commit on %s whose merge missed a delete is refused once the delete is durable',
+  async (_, keys) => {
+    const { disks, commit, answers } = await start();
+    commit({ b: set('first') });
+    expect(await answers()).toEqual(['made']);
+    const flush = disks.b.holdFlush();
+    const by = { writer: 'deleter', counter: 1, timestamp: 9, dependencies: NO_DEPENDENCIES };
+    commit({ b: deletion(set('first'), by) });
+    await turn();
+    commit(Object.fromEntries(keys.map((key) => [key, set('late')])));
+    await turn();
+    expect(await answers()).toEqual([]);
+    flush();
+    await turn();
+    expect(await answers()).toEqual(['made', 'key-deleted']);
+  },
+);
 
 test('a copy of a conditional put does not overtake the refusal of its original', async () => {
   const { disks, nodes, commit, answers, client } = await start();
