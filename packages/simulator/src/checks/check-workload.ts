@@ -37,6 +37,7 @@ import { checkBills } from './check-bills.ts';
 import { checkChats } from './check-chats.ts';
 import { checkCheckpoints } from './check-checkpoints.ts';
 import { checkDeploys } from './check-deploys.ts';
+import { checkRestarts } from './check-restarts.ts';
 import { checkShapes } from './check-shapes.ts';
 import { checkShipments } from './check-shipments.ts';
 import { checkClocks } from './check-clocks.ts';
@@ -46,6 +47,9 @@ export function violationsIn(
   drawn: Scenario,
   meet: Meet = UNCOUNTED,
 ): readonly Violation[] {
+  // The other checks would take hours on the history of a loop.
+  const loops = checkRestarts(whole);
+  if (loops.length > 0) return loops;
   const { violations, shapes } = checkFlows(whole, drawn);
   const { history, scenario } = withNestedSessions(whole, drawn, shapes);
   return [
