@@ -180,6 +180,13 @@ export class GroupCommit {
     else last.callbacks.push(then);
   }
 
+  /** Calls `then` when the key's {@link pending} capsule is durable or refused, or now if it has none. */
+  afterPending(storeKey: string, then: Saved): void {
+    const batch = [this.#waiting, this.#saving].find((one) => one?.capsules.has(storeKey) === true);
+    if (batch === undefined) then();
+    else batch.callbacks.push(then);
+  }
+
   /** Like {@link save}, for changes that `derive` adds when the batch begins and has all its capsules. */
   derive(derive: Derive, durable: Saved, announce: () => void): void {
     (this.#waiting.derived ??= []).push(derive);

@@ -12,10 +12,7 @@ export function refuseWhenReadable(
   { type, key }: Failure,
   refuse: () => void,
 ): void {
-  const isUnsaved =
-    type === 'key-deleted' &&
-    key !== undefined &&
-    groupCommit.pending(storeKeyOf('user', key)) !== undefined;
-  if (isUnsaved) groupCommit.afterUnsaved(refuse);
+  if (type === 'key-deleted' && key !== undefined)
+    groupCommit.afterPending(storeKeyOf('user', key), refuse);
   else refuse();
 }

@@ -192,6 +192,25 @@ test.each([
   },
 );
 
+test('the refusal of a merge that missed a delete waits for no later save', async () => {
+  const { disks, commit, answers } = await start();
+  commit({ b: set('first') });
+  expect(await answers()).toEqual(['made']);
+  const flushDelete = disks.b.holdFlush();
+  const by = { writer: 'deleter', counter: 1, timestamp: 9, dependencies: NO_DEPENDENCIES };
+  commit({ b: deletion(set('first'), by) });
+  await turn();
+  const flushOthers = disks.b.holdFlush();
+  commit({ busy: set('other') });
+  await turn();
+  commit({ a: set('late'), b: set('late') });
+  await turn();
+  flushDelete();
+  await turn();
+  expect(await answers()).toEqual(['made', 'key-deleted']);
+  flushOthers();
+});
+
 test('a copy of a conditional put does not overtake the refusal of its original', async () => {
   const { disks, nodes, commit, answers, client } = await start();
   const put = {
