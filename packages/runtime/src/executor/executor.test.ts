@@ -88,7 +88,8 @@ test('[EXEC4] a write that is refused after the function has returned fails it',
   expect(stage.take('scheduler.failed')).toMatchObject([{ failure }]);
 });
 
-test('after cloud.commit(), a refused merge is tried again under the lock of its key', () => {
+/** A function has called `cloud.commit()`, and now merges into k, which holds another kind. */
+function mergeAfterCommit() {
   const stage = new ExecutorStage('w1', 'serializable');
   stage.start({ nodes: [{ id: 'f', function: 'f' }], edges: [] });
   const [call] = stage.calls;
@@ -99,22 +100,46 @@ test('after cloud.commit(), a refused merge is tried again under the lock of its
   const operand = { kind: 'counter', add: 1 };
   call.request({ type: 'merge', key: 'k', operand }, (reply) => replies.push(reply));
   const failure = { type: 'lattice-mismatch', detail: 'k holds a register.' };
-  const refuse = (writer) => {
+  /** Without a writer, the run's own write has caused the refusal. */
+  const refuse = (writer?) => {
     const [{ request, session: sent }] = stage.take('cache.write');
-    const session = recordMismatch(sent, 'k', clockOf([[writer, 1]]));
+    const session = writer ? recordMismatch(sent, 'k', clockOf([[writer, 1]])) : sent;
     stage.executor.receive({ type: 'cache.write-result', request, session, failure });
   };
+  const grantLock = () => {
+    const [{ request, ask }] = stage.take('scheduler.outbound');
+    expect(ask).toMatchObject({ type: 'lock', key: 'k' });
+    stage.executor.receive({ type: 'executor.locked', request });
+  };
+  return { stage, call, replies, refuse, grantLock };
+}
 
+test('after cloud.commit(), a refused merge is tried again under the lock of its key', () => {
+  const { stage, call, replies, refuse, grantLock } = mergeAfterCommit();
   refuse('before the lock');
   expect(replies).toEqual([]);
-  const [{ request, ask }] = stage.take('scheduler.outbound');
-  expect(ask).toEqual({ type: 'lock', key: 'k' });
-  stage.executor.receive({ type: 'executor.locked', request });
+  grantLock();
   refuse('under the lock');
-  expect(replies).toMatchObject([{ status: 'refused', failure }]);
+  expect(replies).toMatchObject([{ status: 'refused' }]);
   call.finished({ status: 'returned', value: '1' });
   const [{ session }] = stage.take('scheduler.sink');
   expect(session.validated.get('k')).toEqual(clockOf([['under the lock', 1]]));
+});
+
+test('a refused merge is also tried again if the run got the lock while the merge was in flight', () => {
+  const { stage, call, replies, refuse, grantLock } = mergeAfterCommit();
+  call.request({ type: 'get', keys: ['k'], isValidated: true }, () => undefined);
+  grantLock();
+  refuse('before the lock');
+  expect(replies).toEqual([]);
+  expect(stage.take('cache.write')).toHaveLength(1);
+});
+
+test("a merge that does not fit the run's own write takes no lock", () => {
+  const { stage, replies, refuse } = mergeAfterCommit();
+  refuse();
+  expect(replies).toMatchObject([{ status: 'refused' }]);
+  expect(stage.take('scheduler.outbound')).toEqual([]);
 });
 
 test('[EXEC2] a lost worker causes a restart only if one of its triggers is missing', () => {

@@ -894,8 +894,9 @@ export class CloudApi {
       if (isOvertaken(call, key, write)) call.session = { ...call.session, putSideBySide: key };
       const send = (): void => {
         const base = call.session;
+        const hadLock = call.local.lockedKeys?.has(key) === true;
         this.#sendWrite(call, key, write, trace, line, ({ session, failure }) => {
-          if (needsLockForRefusal(call, key, failure)) {
+          if (needsLockForRefusal(call, key, { session: base, hadLock }, { session, failure })) {
             withLocks(call, { keys: [key], isRead: false }, this.#options.outbound, () => {
               if (call.onSettled === undefined) send();
             });

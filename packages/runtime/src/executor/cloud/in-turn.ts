@@ -3,7 +3,7 @@
  * A commit or a lock changes the call's session, and a read may have to wait until an early value is durable.
  * Later requests that need the session wait behind them.
  */
-import { type Failure, type Key, levelTraits } from '@stormglass/core';
+import { type Failure, type Key, levelTraits, type Session } from '@stormglass/core';
 import type { CloudReply, CloudRequest } from '../../ports/function-host.ts';
 import type { Pieces } from '../../turns/pieces.ts';
 import { StepQueue } from '../../turns/step-queue.ts';
@@ -39,11 +39,17 @@ function keysToLock({ local, session, transactions }: Call, request: CloudReques
  * Whether a refused write must be sent again under the key's lock. A merge takes no lock, but the commit
  * validates the version that refused it, and a run that waits for locks must not lose a validation.
  */
-export function needsLockForRefusal(call: Call, key: Key, failure: Failure | undefined): boolean {
-  const { local, session, onSettled } = call;
-  if (failure?.type !== 'lattice-mismatch' || !levelTraits[session.level].validatesAll)
-    return false;
-  return local.lockedKeys?.has(key) === false && onSettled === undefined && local.calls.has(call);
+export function needsLockForRefusal(
+  call: Call,
+  key: Key,
+  sent: { readonly session: Session; readonly hadLock: boolean },
+  reply: { readonly session: Session; readonly failure?: Failure | undefined },
+): boolean {
+  const { local, onSettled } = call;
+  if (reply.failure === undefined || local.lockedKeys === undefined || sent.hadLock) return false;
+  const isNewlyValidated =
+    reply.session.validated?.has(key) === true && sent.session.validated?.has(key) !== true;
+  return isNewlyValidated && onSettled === undefined && local.calls.has(call);
 }
 
 /** Whether the request is a part of a response that goes to the caller while the function continues. */
