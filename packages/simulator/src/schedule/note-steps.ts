@@ -125,6 +125,7 @@ export type SeenChange = readonly [
   before: number | null,
   value: number | null,
   atUs: number,
+  call: string,
 ];
 
 /** The trigger and the key in the name of a touch. */

@@ -11,7 +11,18 @@ import {
   watchKeysOf,
 } from '../schedule/note-steps.ts';
 import type { ScenarioDag, ScenarioFunction } from '../schedule/scenario.ts';
-import { flush, get, merge, nowUs, put, remove, start, update, work } from '../world/script.ts';
+import {
+  callId,
+  flush,
+  get,
+  merge,
+  nowUs,
+  put,
+  remove,
+  start,
+  update,
+  work,
+} from '../world/script.ts';
 import { WALL_START_MS } from '../world/sim-clock.ts';
 
 const ONE = { kind: 'counter', add: 1 } as const;
@@ -60,7 +71,8 @@ export const copier: ScenarioFunction = {
     const [, runs, copy, spans] = watchKeysOf(String(name) + rest);
     if (cause !== undefined) {
       yield* work(Number(workMs));
-      const seen = JSON.stringify([cause, before, value, yield* nowUs()]);
+      // Two deletes that the same sibling survives are equal changes, and their runs can end at the same time.
+      const seen = JSON.stringify([cause, before, value, yield* nowUs(), yield* callId()]);
       yield* merge(spans, { kind: 'set', elements: [seen] });
       yield* merge(runs, ONE);
       return;
