@@ -71,7 +71,7 @@ export const copier: ScenarioFunction = {
     const [, runs, copy, spans] = watchKeysOf(String(name) + rest);
     if (cause !== undefined) {
       yield* work(Number(workMs));
-      // Two deletes that the same sibling survives are equal changes, and their runs can end at the same time.
+      // Two deletes that one sibling survives are equal changes, and their runs can end together.
       const seen = JSON.stringify([cause, before, value, yield* nowUs(), yield* callId()]);
       yield* merge(spans, { kind: 'set', elements: [seen] });
       yield* merge(runs, ONE);
