@@ -421,8 +421,7 @@ export class RunDirectory {
     const filter = await this.#withSettledRuns(asked);
     const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
     const suspended = await this.#suspended.list(filter, limit + 1);
-    // A run resumed between the two reads above is in neither result, so read this machine's memory again.
-    const woken = needsEvents(filter) ? [] : await this.#amongRecent(filter, limit + 1, []);
+    const woken = await this.#woken(filter, limit + 1);
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
       runs: [],
       reached: 0,
@@ -525,6 +524,20 @@ export class RunDirectory {
       return [];
     }
     return this.#amongRecent(filter, limit, elsewhere);
+  }
+
+  /**
+   * Reads this machine's memory again after a read of the suspended runs. A run that was resumed between the
+   * two reads is in neither result, and neither is one whose resume is still being saved.
+   */
+  async #woken(filter: RunFilter, limit: number): Promise<readonly RunRecord[]> {
+    if (needsEvents(filter)) return [];
+    const saved = this.#deps.invocations.accepted.table.whenWoken();
+    // Do not wait first, because a run that is in memory now may be suspended again by then.
+    const runs = await this.#amongRecent(filter, limit, []);
+    if (saved === undefined) return runs;
+    await saved;
+    return [...runs, ...(await this.#amongRecent(filter, limit, []))];
   }
 
   async #amongRecent(

@@ -54,6 +54,7 @@ const LOADED_AT_ONCE_MAX = 200;
 export class RunTable {
   readonly #deps: TableDependencies;
   readonly #entries = new InFlightMap<InvocationId, Entry>();
+  readonly #waking = new Set<Promise<Step>>();
 
   constructor(deps: TableDependencies) {
     this.#deps = deps;
@@ -86,6 +87,14 @@ export class RunTable {
       if (run !== undefined) yield run;
       if (withUnsaved && saving !== undefined) yield saving;
     }
+  }
+
+  /**
+   * Resolves when the changes of suspended runs that are being saved have reached the table. Until then, the
+   * store may no longer list such a run. Returns `undefined` if there is none.
+   */
+  whenWoken(): Promise<unknown> | undefined {
+    return this.#waking.size === 0 ? undefined : Promise.allSettled(this.#waking);
   }
 
   /** Adds a run that an earlier controller left in the store. */
@@ -205,7 +214,18 @@ export class RunTable {
     return done;
   }
 
-  async #apply(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
+  #apply(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
+    const isOfSuspended = entry.run === undefined && event.type !== 'accepted';
+    const applied = this.#saveAndEnter(entry, before, event);
+    if (isOfSuspended) {
+      const forget = (): void => void this.#waking.delete(applied);
+      this.#waking.add(applied);
+      applied.then(forget, forget);
+    }
+    return applied;
+  }
+
+  async #saveAndEnter(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
     const { store, stepContext, onBug } = this.#deps;
     let next = step(before, event, stepContext());
     while (next.write !== undefined) {
