@@ -96,6 +96,19 @@ test('[SIM26] a retry is refused after a commit, but not after a failure that ha
   expect(judged({ commits: true }, history, HANDLED)).toEqual(['refused-retry']);
 });
 
+test('an unanswered retry may have run, even if a later one finds that the history has forgotten the run', () => {
+  const retryWith = (outcome) => ({ ...requested, what: 'retry', outcome });
+  const after = (...entries) =>
+    judged({}, [...accepted('cancelled'), ...entries], CREDIT, USAGE, HANDLED);
+  const full = { kind: 'history-full', atUs: 10 };
+  expect(after(retryWith('unanswered'), retryWith('ok'), full)).toEqual([]);
+  expect(after(retryWith('unanswered'), retryWith('ok'))).toEqual(['exit-effect']);
+  expect(after(retryWith('ok'), full)).toEqual(['exit-effect']);
+  // A retry that the client has learned of is judged by its own end.
+  const ofRetry = { ...at('looked-up'), run: 'retry', status: 'cancelled' };
+  expect(after(retryWith('unanswered'), retryWith('ok'), full, ofRetry)).toEqual(['exit-effect']);
+});
+
 test('[SIM37] a retry is also refused if the failure says that the outcome of the commit is unknown', () => {
   const retry = { ...requested, what: 'retry', outcome: 'retry-does-not-fit' };
   const fault = { kind: 'disturbance', atUs: 2, untilUs: 3 };

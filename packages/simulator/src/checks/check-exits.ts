@@ -58,6 +58,22 @@ function outcomeOf(
   };
 }
 
+/**
+ * The outcome of the last request for a retry. If the history has forgotten the run, that request succeeds
+ * without naming a retry, and so does not tell whether an earlier request without an answer has begun one.
+ */
+function outcomeOfRetries(history: SimHistory, requests: readonly RequestedEntry[]): string {
+  const outcomes = requests.filter(({ what }) => what === 'retry').map(({ outcome }) => outcome);
+  const last = outcomes.at(-1) ?? 'none';
+  const first = requests.find(({ what }) => what === 'exits');
+  const knowsRetry = history.some(
+    (entry) => entry.kind === 'looked-up' && entry.name === first?.name && entry.run !== first.run,
+  );
+  const mayBeForgotten =
+    last === 'ok' && !knowsRetry && history.some(({ kind }) => kind === 'history-full');
+  return mayBeForgotten ? (outcomes.find((outcome) => OPEN_OUTCOMES.has(outcome)) ?? last) : last;
+}
+
 function violationsOfStep(
   step: ExitStep,
   history: SimHistory,
@@ -75,7 +91,7 @@ function violationsOfStep(
       .filter((entry) => entry.kind === 'requested')
       .filter((entry) => entry.name === name);
     const request = requests.find(({ what }) => what === 'exits');
-    const retry = requests.findLast(({ what }) => what === 'retry')?.outcome ?? 'none';
+    const retry = outcomeOfRetries(history, requests);
     const { outcome, isAccepted, isUnconfirmed } = outcomeOf(history, request);
     const wasCalm = !isAccepted && request !== undefined && isCalm(request);
     const [credits, usage] = [countIn('credits', name), countIn('usage', name)];
