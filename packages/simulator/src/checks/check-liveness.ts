@@ -8,6 +8,7 @@ import type { SimHistory } from '../history/history.ts';
 import type { DisturbanceEntry, WaitedEntry } from '../history/service-entries.ts';
 import { exitNameOf } from '../schedule/exit-step.ts';
 import { turnNameOf } from '../schedule/limited-step.ts';
+import { ORDER_WAIT_MS } from '../schedule/order-step.ts';
 import type { Scenario } from '../schedule/scenario.ts';
 import { isFlowRun, isSpaceRun, isTransaction, stepOfTry } from '../schedule/tries.ts';
 import { isAppending } from '../workload/appending-functions.ts';
@@ -106,7 +107,8 @@ export function checkLiveness(history: SimHistory, scenario: Scenario): readonly
           mayHaveLostLocks(entry, history, scenario)
         )
           return hang(entry, faults);
-        if (wasBehindBacklog(entry, history)) return hang(entry, faults);
+        if (wasBehindBacklog(entry, history) || wasAfterTimeout(entry, history))
+          return hang(entry, faults);
         return [
           ...hangBetweenTurns(withoutTimeInQueue(entry, history, scenario), history, faults),
           ...unexcusedFailure(entry, faults),
@@ -167,6 +169,16 @@ function wasBehindBacklog({ failure, atUs, sinceUs }: WaitedEntry, history: SimH
   return [...savesUs, atUs].every(
     (saveUs, index) => saveUs - (savesUs[index - 1] ?? sinceUs) <= BACKLOG_GAP_US_MAX,
   );
+}
+
+/** Whether the resume of an order was refused because its wait had really timed out (SIM45). */
+function wasAfterTimeout({ failure, key, atUs }: WaitedEntry, history: SimHistory): boolean {
+  if (failure?.type !== 'already-resumed' || !('endedBy' in failure)) return false;
+  const order = history
+    .filter((entry) => entry.kind === 'requested')
+    .find(({ what, name }) => what === 'order' && name === key);
+  const dueUs = (order?.sinceUs ?? Infinity) + ORDER_WAIT_MS * 1_000;
+  return failure.endedBy === 'timeout' && atUs >= dueUs;
 }
 
 /** The request was open for longer than a recovery takes, while no fault lasted. */

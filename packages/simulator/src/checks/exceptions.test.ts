@@ -385,6 +385,32 @@ test('[SIM38] a caller may wait for the turn of its run in a full queue, but not
   ]);
 });
 
+test("[SIM45] an order's resume may be refused as too late, but only after its wait's timeout", () => {
+  const ordered = {
+    kind: 'requested',
+    sinceUs: 0,
+    atUs: 1,
+    what: 'order',
+    name: 'x',
+    outcome: 'ok',
+  };
+  const alarms = (endUs, endedBy) => {
+    const failure = { type: 'already-resumed', detail: 'ok cannot be resumed.', endedBy };
+    const refused = {
+      kind: 'waited',
+      sinceUs: endUs - 1,
+      atUs: endUs,
+      client: 0,
+      key: 'x',
+      isAnswered: true,
+      failure,
+    };
+    return checkLiveness([ordered, refused], FAULT_FREE_SCENARIO).length;
+  };
+  expect(alarms(31_000_000, 'timeout')).toBe(0);
+  expect([alarms(29_000_000, 'timeout'), alarms(31_000_000, 'link')]).toEqual([1, 1]);
+});
+
 test('[SIM39] a resume by name may get 503 behind a backlog, but not from an idle controller', () => {
   const span = { sinceUs: 0, atUs: 3_000_000 };
   const failure = { type: 'unavailable', detail: 'Try again.' };

@@ -21,8 +21,8 @@ export interface OrderStep {
 export const ORDER_FUNCTION = 'orderPart';
 export const ORDER_HANDLER = 'giveBack';
 export const ORDER_WAIT = 'ok';
-/** No client is this late with its resume, unless it has given up. */
-const WAIT_MS = 30_000;
+/** A client is this late with its resume only if it has given up, or after a long series of faults. */
+export const ORDER_WAIT_MS = 30_000;
 
 /** A counter for each node and for the handler, and the register `saw` with a {@link HandlerMark}. */
 export const orderKeyOf = (name: string, part: string): Key => `~/order/${name}/${part}`;
@@ -44,7 +44,7 @@ export function orderDagOf({
     function: ORDER_FUNCTION,
   }));
   const wait =
-    manner === 'synchronous' ? undefined : { id: ORDER_WAIT, wait: { timeoutMs: WAIT_MS } };
+    manner === 'synchronous' ? undefined : { id: ORDER_WAIT, wait: { timeoutMs: ORDER_WAIT_MS } };
   const nodes = [take, reserve, wait, ship].filter((node) => node !== undefined);
   const edges = nodes.slice(1).map(({ id: to }, at) => ({ from: nodes[at]?.id ?? '', to }));
   return {
