@@ -41,7 +41,7 @@ test('a list of runs includes a run that is resumed while the list is being read
   expect((await runs.list({ targets: [] }, 10)).runs).toMatchObject([{ id, status: 'running' }]);
 });
 
-test('a list of runs includes a run whose resume is stored, but not yet acknowledged', async () => {
+test('the lists of runs include a run whose resume is stored, but not yet acknowledged', async () => {
   const disk = memoryStore();
   let acknowledged = Promise.resolve();
   const save = (...change) => disk.save(...change).then(() => acknowledged);
@@ -51,7 +51,10 @@ test('a list of runs includes a run whose resume is stored, but not yet acknowle
   await clock.advance(1_000);
   await untilIdle();
   const list = runs.list({ targets: [] }, 10);
+  // Cancelling or moving all runs of a DAG begins with this list.
+  const inProgress = runs.inProgress([]);
   await untilIdle();
   acknowledge();
   expect((await list).runs).toMatchObject([{ id, status: 'running' }]);
+  expect(await inProgress).toMatchObject([{ id, status: 'running' }]);
 });

@@ -252,7 +252,8 @@ export class RunDirectory {
       pages.push(runs);
       before = reached;
     }
-    pages.push(await running());
+    const woken = this.#woken({ targets, status: ['running'] }, Infinity);
+    pages.push(...(await Promise.all([running(), woken])));
     const byId = new Map(pages.flat().map((run) => [run.id, run]));
     return [...byId.values()].toSorted(newestFirst).toReversed().map(shownRun);
   }
