@@ -174,11 +174,18 @@ function wasBehindBacklog({ failure, atUs, sinceUs }: WaitedEntry, history: SimH
 /** Whether the resume of an order was refused because its wait had really timed out (SIM45). */
 function wasAfterTimeout({ failure, key, atUs }: WaitedEntry, history: SimHistory): boolean {
   if (failure?.type !== 'already-resumed' || !('endedBy' in failure)) return false;
-  const order = history
+  const requests = history
     .filter((entry) => entry.kind === 'requested')
-    .find(({ what, name }) => what === 'order' && name === key);
-  const dueUs = (order?.sinceUs ?? Infinity) + ORDER_WAIT_MS * 1_000;
-  return failure.endedBy === 'timeout' && atUs >= dueUs;
+    .filter((entry) => entry.name === key && entry.atUs <= atUs);
+  // A retry opens a wait of its own.
+  const { sinceUs = Infinity } =
+    requests.findLast(({ what, run }) => what === 'retry' && run !== undefined) ??
+    requests.find(({ what }) => what === 'order') ??
+    {};
+  const hadFault = history.some(
+    (entry) => entry.kind === 'disturbance' && entry.atUs < atUs && entry.untilUs >= sinceUs,
+  );
+  return failure.endedBy === 'timeout' && hadFault && atUs >= sinceUs + ORDER_WAIT_MS * 1_000;
 }
 
 /** The request was open for longer than a recovery takes, while no fault lasted. */

@@ -394,7 +394,8 @@ test("[SIM45] an order's resume may be refused as too late, but only after its w
     name: 'x',
     outcome: 'ok',
   };
-  const alarms = (endUs, endedBy) => {
+  const fault = { kind: 'disturbance', atUs: 10, untilUs: 20_000_000 };
+  const alarms = (endUs, endedBy, others = [fault]) => {
     const failure = { type: 'already-resumed', detail: 'ok cannot be resumed.', endedBy };
     const refused = {
       kind: 'waited',
@@ -405,10 +406,13 @@ test("[SIM45] an order's resume may be refused as too late, but only after its w
       isAnswered: true,
       failure,
     };
-    return checkLiveness([ordered, refused], FAULT_FREE_SCENARIO).length;
+    return checkLiveness([ordered, ...others, refused], FAULT_FREE_SCENARIO).length;
   };
   expect(alarms(31_000_000, 'timeout')).toBe(0);
   expect([alarms(29_000_000, 'timeout'), alarms(31_000_000, 'link')]).toEqual([1, 1]);
+  expect(alarms(31_000_000, 'timeout', [])).toBe(1);
+  const retried = { ...ordered, what: 'retry', run: 'r', sinceUs: 30_000_000, atUs: 30_000_001 };
+  expect(alarms(31_000_000, 'timeout', [fault, retried])).toBe(1);
 });
 
 test('[SIM39] a resume by name may get 503 behind a backlog, but not from an idle controller', () => {
