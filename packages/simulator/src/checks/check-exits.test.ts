@@ -96,7 +96,7 @@ test('[SIM26] a retry is refused after a commit, but not after a failure that ha
   expect(judged({ commits: true }, history, HANDLED)).toEqual(['refused-retry']);
 });
 
-test('an unanswered retry may have run, even if a later one finds that the history has forgotten the run', () => {
+test('[SIM46] an unanswered retry may have run, even if the history has since forgotten the run', () => {
   const retryWith = (outcome) => ({ ...requested, what: 'retry', outcome });
   const after = (...entries) =>
     judged({}, [...accepted('cancelled'), ...entries], CREDIT, USAGE, HANDLED);

@@ -59,8 +59,8 @@ function outcomeOf(
 }
 
 /**
- * The outcome of the last request for a retry. If the history has forgotten the run, that request succeeds
- * without naming a retry, and so does not tell whether an earlier request without an answer has begun one.
+ * The outcome of the last request for a retry (SIM46). `sendRetry` records `invocation-not-found` from a full
+ * history as `ok`, which does not tell whether an earlier request without an answer has started a retry.
  */
 function outcomeOfRetries(history: SimHistory, requests: readonly RequestedEntry[]): string {
   const outcomes = requests.filter(({ what }) => what === 'retry').map(({ outcome }) => outcome);
