@@ -84,9 +84,9 @@ export class OutboundRequests {
 
   onOutbound(asked: MessageOf<'outbound'>): void {
     const { ask, request, space = MAIN_SPACE } = asked;
-    // The scheduler handles what concerns locks and polling itself.
+    // The scheduler handles what concerns locks, validation and polling itself.
     if (this.#isClosed || ask.type === 'lock' || ask.type === 'end-reads') return;
-    if (ask.type === 'reread' || ask.type === 'waiting') return;
+    if (ask.type === 'reread' || ask.type === 'waiting' || ask.type === 'mismatch') return;
     const service = this.#service;
     const answer = (message: RoleMessage): void => {
       if (!this.#isClosed) this.#ports.transport.send(asked.from, message);

@@ -207,6 +207,45 @@ describe('a key changes while a run works', () => {
     expect(played.answers).toMatchObject([{ result: 'absent', attempts: 1 }]);
   });
 
+  test.each([
+    ['before', ['get', 'put'], [1, 'refused']],
+    ['after', ['put', 'get'], ['stored', 'mine']],
+  ])(
+    '[VAL2] a run that reads a key %s a lattice-mismatch does not see two versions of it',
+    async (_when, order, result) => {
+      const steps = {
+        *get() {
+          return (yield* get('k')) ?? 'absent';
+        },
+        *put() {
+          try {
+            yield* put('k', 'mine');
+            return 'stored';
+          } catch {
+            return 'refused';
+          }
+        },
+      };
+      const add = calling('add', 'add', SERIAL);
+      const played = await play({
+        scripts: {
+          add: () => merge('k', { kind: 'counter', add: 1 }),
+          drop: () => remove('k'),
+          *probe() {
+            const first = yield* steps[order[0]]();
+            yield* work(200);
+            return [first, yield* steps[order[1]]()];
+          },
+        },
+        clients: [
+          [wait(100), calling('probe', 'probe', SERIAL)],
+          order[0] === 'get' ? [wait(150), add] : [add, wait(150), calling('drop', 'drop', SERIAL)],
+        ],
+      });
+      expect(played.resultsOf('probe')).toEqual([result]);
+    },
+  );
+
   test('[VAL2] a run that throws on what is current fails immediately', async () => {
     const played = await play({ scripts, clients: [[calling('look', 'look', SERIAL, [true])]] });
     expect(played.answers).toMatchObject([{ failure: 'function-failed', attempts: 1 }]);

@@ -826,8 +826,12 @@ export class CloudApi {
       if (isValidated === true)
         for (const key of keys)
           (call.updates ??= new Map()).set(key, versionOf(base.writes.get(key)));
-      if (result.restart !== undefined) this.#options.restart(call, result.restart);
-      else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
+      const { restart, failure } = result;
+      if (restart !== undefined) this.#options.restart(call, restart);
+      else if (failure !== undefined)
+        this.#options.outbound.afterMismatch(call, failure, () =>
+          reply({ status: 'refused', failure }),
+        );
       // Bypass `#withValues`, which would answer with the text of a large set instead of its expiry.
       else if (isOfExpiry === true) reply({ status: 'values', values: valuesOf(result.found) });
       else {
@@ -902,11 +906,13 @@ export class CloudApi {
             });
             return;
           }
-          call.writesWaiting -= 1;
-          call.flushedWrites?.noteWritten(key);
-          const next = failure === undefined ? recordWriter(session, key, call.path) : session;
-          if (this.#joinSession(call, base, next))
-            end(() => this.#answerWrite(call, failure, reply));
+          this.#options.outbound.afterMismatch(call, failure, () => {
+            call.writesWaiting -= 1;
+            call.flushedWrites?.noteWritten(key);
+            const next = failure === undefined ? recordWriter(session, key, call.path) : session;
+            if (this.#joinSession(call, base, next))
+              end(() => this.#answerWrite(call, failure, reply));
+          });
         });
       };
       send();

@@ -185,6 +185,11 @@ export const outboundAsk = z.discriminatedUnion('type', [
    * locks. Answered with `executor.locked`, unless the attempt ends.
    */
   z.object({ type: z.literal('end-reads'), reads: dependencies }),
+  /**
+   * The call is about to learn a key's kind from a `lattice-mismatch`, so the attempt must not be validated
+   * in the past. Answered with `executor.locked`, unless the attempt ends.
+   */
+  z.object({ type: z.literal('mismatch') }),
   /** The call keeps reading these versions again. If one is stale, the attempt restarts. Not answered. */
   z.object({ type: z.literal('reread'), reads: dependencies }),
   /** The call only sleeps and reads, until a key changes. Not answered. */

@@ -160,6 +160,8 @@ export class Commits {
   /** Commits, flushes and failures that are waiting, keyed by the attempt that must commit first. */
   readonly #waiting = new InFlightMap<AttemptId, Waiting[]>();
   readonly #sent = new InFlightMap<AttemptId, Sent>();
+  /** Attempts that have met a `lattice-mismatch`. */
+  readonly #mismatched = new WeakSet<Invocation['attempt']>();
 
   constructor(options: CommitsOptions) {
     this.#options = options;
@@ -199,6 +201,14 @@ export class Commits {
   }
 
   /**
+   * A mismatch may have shown the attempt a second version of a key, and only the older one is validated. So
+   * that version must still be current. A run that cannot restart has locked the key instead.
+   */
+  noteMismatch({ attempt }: Invocation): void {
+    this.#mismatched.add(attempt);
+  }
+
+  /**
    * A transaction that writes nothing still passes if its versions were current together at some instant
    * since the run began. That instant is its place in the serial order.
    */
@@ -212,7 +222,10 @@ export class Commits {
     const { level, time, externalEffects } = invocation;
     const attempt = attemptOf(invocation);
     if (!isAlive(attempt)) return;
-    if (!isConflict(failure) || !levelTraits[level].validatesAll || hasEarlyValues(invocation)) {
+    const mustBeCurrent =
+      hasEarlyValues(invocation) ||
+      (this.#mismatched.has(invocation.attempt) && mayRestart(externalEffects));
+    if (!isConflict(failure) || !levelTraits[level].validatesAll || mustBeCurrent) {
       this.#onFailure(invocation, failure, seen);
       return;
     }

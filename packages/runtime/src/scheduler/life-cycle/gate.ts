@@ -120,6 +120,7 @@ export class Gate {
     else if (ask.type === 'end-reads') this.#endReads(invocation, message, ask.reads);
     else if (ask.type === 'reread') this.#onReread(invocation, message, ask.reads);
     else if (ask.type === 'waiting') this.#onWaiting(invocation);
+    else if (ask.type === 'mismatch') this.#onMismatch(invocation, message);
     else this.#forward(invocation, message, basis !== undefined);
   }
 
@@ -176,6 +177,12 @@ export class Gate {
         ports.transport.send(message.from, { type: 'executor.locked', request: message.request });
       }),
     );
+  }
+
+  #onMismatch(invocation: Invocation, { from, request }: Outbound): void {
+    const { ports, commits } = this.#options;
+    commits.noteMismatch(invocation);
+    ports.transport.send(from, { type: 'executor.locked', request });
   }
 
   #onReread(invocation: Invocation, message: Outbound, reads: Dependencies): void {
