@@ -292,7 +292,7 @@ function Facts({ head: { record, causes } }: { readonly head: Moment }) {
               {
                 kind: 'compared',
                 rows: [
-                  ...(read === undefined ? [] : [{ label: 'The run read', version: read }]),
+                  ...(read === undefined ? [] : [{ label: 'The run expects', version: read }]),
                   { label: 'Storage has', version: found },
                 ],
               },
