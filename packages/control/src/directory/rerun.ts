@@ -29,7 +29,7 @@ import {
   withSegmentRequests,
 } from '@stormglass/runtime';
 import * as z from 'zod';
-import { jsonOrNothing } from '../effects/traced-run.ts';
+import { jsonOrNothing, neverRunsAgain } from '../effects/traced-run.ts';
 import type { PastRun } from '../protocol/run-topics.ts';
 import { hasRunFailed, NOT_KEPT, type RunRecord, nominalStartOf } from '../protocol/run-record.ts';
 import { mapGiven } from '../runs/waiting-record.ts';
@@ -116,7 +116,7 @@ export function withCommittedBefore(retry: PastRun, before: PastRun): PastRun {
  * port only later.
  */
 function requestLogOf(
-  { id }: RunRecord,
+  run: RunRecord,
   events: readonly EventRecord[],
   before?: string,
 ): string | undefined {
@@ -124,6 +124,7 @@ function requestLogOf(
     event.kind === 'events.omitted' && (event.requests ?? 0) + (event.calls ?? 0) > 0;
   if (events.some(isCut)) return undefined;
   const committed = events.findLast((event) => event.kind === 'invocation.suspended');
+  const isFinal = neverRunsAgain(run, events);
   const bySegment = Map.groupBy(
     events,
     (event) => ('segment' in event ? event.segment : undefined) ?? 1,
@@ -155,8 +156,8 @@ function requestLogOf(
       .flatMap(({ node = '', result = '' }): [string, string][] =>
         senders.has(node) && isWhole(result) ? [[node, result]] : [],
       );
-    const isCommitted = committed !== undefined && segment <= (committed.segment ?? 1);
-    log = withSegmentRequests(log, { requests, results }, { invocation: id, isCommitted });
+    const isCommitted = isFinal || (committed !== undefined && segment <= (committed.segment ?? 1));
+    log = withSegmentRequests(log, { requests, results }, { invocation: run.id, isCommitted });
   }
   return log;
 }

@@ -5,7 +5,13 @@ import type { RecordOf, RequestEffect } from '@stormglass/contract';
 import { countDeliveries } from '@stormglass/core';
 import { hostOfUrl, isSafeRequest, keyKindOf } from '@stormglass/runtime';
 import { hasRunEnded, keySourceOf } from '../protocol/run-record.ts';
-import { attemptOf, committedSegmentsOf, newestAttemptsOf, type TracedRun } from './traced-run.ts';
+import {
+  attemptOf,
+  committedSegmentsOf,
+  neverRunsAgain,
+  newestAttemptsOf,
+  type TracedRun,
+} from './traced-run.ts';
 
 type Fetch = RecordOf<'fetch.finished'>;
 
@@ -26,7 +32,7 @@ const nameOf = ({ node, method, url }: Fetch): string => JSON.stringify([node, m
 function sentBy(traced: TracedRun): Sent[] {
   const { run, events } = traced;
   const segments = committedSegmentsOf(traced);
-  const neverRunsAgain = events.some(({ kind }) => kind === 'invocation.committed');
+  const isFinal = neverRunsAgain(run, events);
   const tries = new Map<string, number>();
   const numbers = new Set<string>();
   const sent: Sent[] = [];
@@ -60,7 +66,7 @@ function sentBy(traced: TracedRun): Sent[] {
       key,
       call,
       invocation: run.id,
-      isCommitted: segment <= segments || neverRunsAgain,
+      isCommitted: segment <= segments || isFinal,
     });
   }
   return sent;

@@ -3,6 +3,7 @@
  */
 import type { EventRecord, HeldBefore, InvocationProgram } from '@stormglass/contract';
 import { movedPath, type NodeMoves } from '@stormglass/core';
+import * as z from 'zod';
 import type { RunRecord } from '../protocol/run-record.ts';
 
 export interface TracedRun {
@@ -119,6 +120,17 @@ export function committedSegmentsOf({ run, events }: TracedRun): number {
   }
   return committed;
 }
+
+const afterCommit = z.object({ hasCommitted: z.literal(true) });
+
+/**
+ * Whether the run has called `cloud.commit()`, so that no retry makes its calls again. Only the failure tells
+ * of a commit that was not confirmed, or whose event a crash has lost.
+ */
+export const neverRunsAgain = (run: RunRecord, events: readonly EventRecord[]): boolean =>
+  events.some(({ kind }) => kind === 'invocation.committed') ||
+  (run.outputField === 'error' &&
+    afterCommit.safeParse(jsonOrNothing(run.output.join(''))).success);
 
 /** Parses JSON. Returns `undefined` for a truncated string. */
 export function jsonOrNothing(text: string | undefined): unknown {
