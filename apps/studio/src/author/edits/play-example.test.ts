@@ -247,11 +247,12 @@ test('a field of the request that does not fit takes no line from Failed', async
   expect(await sentence(drawer, { name: [] })).toContain('This example fails at mail.');
 });
 
+const PAGES = { by: 'link', items: ['n'], next: ['next'], atMost: 2 };
+
 /** `load` fails, and `note` needs both that failure and the way `other`. */
 function failureIntoJoin(first: object, other: string) {
   const drawer = new Drawer();
-  const pages = { by: 'link', items: ['n'], next: ['next'], atMost: 2 };
-  drawer.add('load', { block: 'request', method: 'GET', url: URL, pages });
+  drawer.add('load', { block: 'request', method: 'GET', url: URL, pages: PAGES });
   drawer.add('first', first);
   const failed = { kind: 'after', from: 'load', output: FAILED };
   drawer.add('note', { block: 'put', key: 'note', value: 1 }, failed);
@@ -288,6 +289,30 @@ test.each([
   const preview = await drawer.play({ body }, { known });
   expect(callerGetsOf(drawer.sketch, preview, undefined).status).toBe(status);
 });
+
+const MAIL = {
+  block: 'request',
+  method: 'POST',
+  url: URL,
+  body: { $text: ['Dear ', field('name')] },
+};
+
+test.each([
+  ['another such field', MAIL, 400],
+  ['a page without a list', { block: 'request', method: 'GET', url: URL, pages: PAGES }, undefined],
+])(
+  'the status of two failures side by side is known only if they agree: a field that does not fit and %s',
+  async (_cause, other, status) => {
+    const drawer = new Drawer();
+    drawer.add('one', MAIL);
+    drawer.add('other', other);
+    const known = (card: string) => (card === 'other' ? { result: { n: 4 } } : undefined);
+    const preview = await drawer.play({ body: { name: [] } }, { known });
+    const failed = { way: 'runs', error: expect.anything() };
+    expect(Object.fromEntries(preview.cards)).toMatchObject({ one: failed, other: failed });
+    expect(callerGetsOf(drawer.sketch, preview, undefined).status).toBe(status);
+  },
+);
 
 test('the headline names the operations in the order of the drawing', async () => {
   const drawer = new Drawer();

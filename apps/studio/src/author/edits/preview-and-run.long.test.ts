@@ -123,8 +123,7 @@ test('a run does what its preview has shown', async () => {
       if (failing !== undefined && errors.length === 1 && response.status !== 202)
         expect(response.status).toBe(errors[0].isOfCaller === true ? 400 : 500);
       const { status } = callerGetsOf(drawer.sketch, preview, http);
-      // Of two failures side by side, either may come first.
-      if (status !== undefined && (failing === undefined || errors.length === 1))
+      if (status !== undefined)
         expect(response.status, 'the status that the caller gets').toBe(status);
       // A failure ends the nodes beside it at any moment.
       if (failing !== undefined) return;

@@ -39,13 +39,18 @@ export function callerGetsOf(
       return !waits.some((wait) => before.has(wait.id));
     });
   const early = runs.filter(showsBeforeWait);
-  const failed = early.find(({ id }) => handlingOf(preview, id) === 'unhandled');
-  if (failed !== undefined)
-    return preview.cards.get(failed.id)?.error?.isOfCaller === true
+  const failing = early.filter(({ id }) => (handlingOf(preview, id) ?? 'handled') !== 'handled');
+  if (failing.length > 0) {
+    const isCertain = failing.some(({ id }) => handlingOf(preview, id) === 'unhandled');
+    const ofCaller = new Set(
+      failing.map(({ id }) => preview.cards.get(id)?.error?.isOfCaller === true),
+    );
+    // Of two failures side by side, either may come first.
+    if (!isCertain || ofCaller.size > 1) return { status: undefined, reason: '' };
+    return ofCaller.has(true)
       ? { status: 400, reason: ', since a field of this example does not fit' }
       : { status: 500, reason: ', since this example fails' };
-  if (early.some(({ id }) => handlingOf(preview, id) === 'unknown'))
-    return { status: undefined, reason: '' };
+  }
   if (waits.length > 0) return { status: 202, reason: ', since this example waits' };
   const hasWait = runs.some(({ kind }) => kind === 'wait');
   const isOpen = maybe.some(({ id, kind }) => kind === 'wait' || respondWith?.includes(id));
