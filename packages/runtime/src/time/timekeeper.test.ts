@@ -189,7 +189,14 @@ test('no worker is 5 ms behind the time of a commit, however often the rates cha
       pass(40_000, [0, 0, 0, 0], commit);
       expect(spreadOf([engineMs(), machines[0].keeper.wallMs()])).toBeLessThan(5);
     }),
-    { numRuns: 25, examples: [[[[FAST_ENGINE, 11_000]], 1]] },
+    {
+      numRuns: 25,
+      examples: [
+        [[[FAST_ENGINE, 11_000]], 1],
+        // A commit comes between the steps of a machine and of its worker at the end of a wait.
+        [[[[1 / 12, 0, 0.041, -0.024], 11_000]], 1],
+      ],
+    },
   );
 });
 

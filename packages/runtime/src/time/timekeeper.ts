@@ -85,6 +85,10 @@ const wallMsAt = ({ source, correction }: ClockSetting, atMs: number): number =>
   return sourceMs + leadAt(correction, sourceMs);
 };
 
+/** Whether `wallMs` will step ahead at the end of a wait. */
+const willStep = ({ correction }: ClockSetting): boolean =>
+  correction.status === 'waiting' && correction.leadMs < -NOISE_MS;
+
 export class Timekeeper implements Clock {
   readonly #monotonicMs: () => number;
   readonly #waitMs: number;
@@ -136,7 +140,7 @@ export class Timekeeper implements Clock {
   }
 
   /**
-   * Registers a listener that is called whenever a process that still uses the last announced setting would
+   * Registers a listener that is called whenever a process that still uses the last announced setting could
    * show a different time.
    */
   onCorrected(listener: () => void): void {
@@ -352,7 +356,10 @@ export class Timekeeper implements Clock {
     const differsAt = (laterMs: number): boolean =>
       Math.abs(wallMsAt(this.#setting, laterMs) - wallMsAt(this.#announced, laterMs)) > NOISE_MS;
     // Also compare one second ahead, because a new rate or the end of a wait has an effect only later.
-    if (!this.#hasStarted || !(differsAt(atMs) || differsAt(atMs + 1_000))) return;
+    const differs = differsAt(atMs) || differsAt(atMs + 1_000);
+    // Two settings that step a moment apart differ by the whole step in between, which no sample may show.
+    const mayStepApart = willStep(this.#setting) || willStep(this.#announced);
+    if (!this.#hasStarted || !(differs || mayStepApart)) return;
     this.#announced = this.#setting;
     for (const listener of this.#listeners) listener();
   }
