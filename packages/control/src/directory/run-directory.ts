@@ -5,7 +5,13 @@
 import type { EventRecord, RunMarks, TraceSummary, RunTotal } from '@stormglass/contract';
 import type { ControlCluster } from '../ports/cluster.ts';
 import type { ControlPorts } from '../ports/ports.ts';
-import { needsEvents, newestFirst, type RunFilter } from '../ports/run-filter.ts';
+import {
+  findsUnfinished,
+  isOfTargets,
+  needsEvents,
+  newestFirst,
+  type RunFilter,
+} from '../ports/run-filter.ts';
 import {
   type HistoryPort,
   keepIfLater,
@@ -44,6 +50,7 @@ import {
 import type { EventLog } from '../log/event-log.ts';
 import { mayLackLastEvents, withMovedNodes } from '../effects/traced-run.ts';
 import { RECORDS } from '../tables/all-tables.ts';
+import type { Cohort } from '../runs/cohorts.ts';
 import type { InvocationService } from '../runs/invocation-service.ts';
 import { runOf, statusOf, type InvocationRecord } from '../runs/invocation-record.ts';
 import { FLAG, type RunSideRecords } from '../runs/run-side-records.ts';
@@ -137,7 +144,7 @@ export class RunDirectory {
       onEnd: (id, listener) => this.onEnd(id, listener),
       dismissals: this.#dismissals,
       concerns,
-      recentFailures: () => this.#inMemory({ targets: [], status: ['failed'] }, Infinity),
+      recentFailures: () => this.#inMemory({ targets: [], status: ['failed'] }),
     });
   }
 
@@ -244,24 +251,28 @@ export class RunDirectory {
 
   /** All runs of these targets that are running or suspended, oldest first. */
   async inProgress(targets: RunFilter['targets']): Promise<readonly RunRecord[]> {
-    const running = () => this.#inMemory({ targets, status: ['running'] }, Infinity);
-    // Read the in-memory runs before and after the scan, because runs may be suspended or resumed during it.
-    const pages = [await running()];
-    for (let before: number | undefined; before !== 0;) {
-      const { runs, reached } = await this.#suspended.list({ targets, before }, Infinity);
-      pages.push(runs);
-      before = reached;
-    }
-    const woken = this.#woken({ targets, status: ['running'] }, Infinity);
-    pages.push(...(await Promise.all([running(), woken])));
-    const byId = new Map(pages.flat().map((run) => [run.id, run]));
+    const filter = { targets, status: ['running', 'suspended'] };
+    const { recent, suspended, inTransit } = await this.#readUnrecorded(
+      filter,
+      Infinity,
+      async () => {
+        const pages: (readonly RunRecord[])[] = [];
+        for (let before: number | undefined; before !== 0;) {
+          const { runs, reached } = await this.#suspended.list({ targets, before }, Infinity);
+          pages.push(runs);
+          before = reached;
+        }
+        return pages.flat();
+      },
+    );
+    const byId = new Map([...suspended, ...recent, ...inTransit].map((run) => [run.id, run]));
     return [...byId.values()].toSorted(newestFirst).toReversed().map(shownRun);
   }
 
   /** All runs that the history may lack: those that have not ended, and the ended ones in memory. */
   async unrecorded(): Promise<readonly RunRecord[]> {
     const unfinished = await this.inProgress([]);
-    return [...unfinished, ...(await this.#inMemory({ targets: [] }, Infinity)).map(shownRun)];
+    return [...unfinished, ...(await this.#inMemory({ targets: [] })).map(shownRun)];
   }
 
   /**
@@ -420,20 +431,21 @@ export class RunDirectory {
    */
   async list(asked: RunFilter, limit: number): Promise<RunPage> {
     const filter = await this.#withSettledRuns(asked);
-    const recent = (await this.#inMemory(filter, limit + 1)).map(listed);
-    const suspended = await this.#suspended.list(filter, limit + 1);
-    const woken = await this.#woken(filter, limit + 1);
+    const { recent, suspended, inTransit } = await this.#readUnrecorded(filter, limit + 1, () =>
+      this.#suspended.list(filter, limit + 1),
+    );
     const recorded = (await this.#deps.history.reader()?.list(filter, limit)) ?? {
       runs: [],
       reached: 0,
     };
     const reached = Math.max(recorded.reached, suspended.reached);
-    const byId = new Map(
-      [...woken.map(listed), ...recent, ...suspended.runs, ...recorded.runs].map((run) => [
-        run.id,
-        run,
-      ]),
-    );
+    const found = [
+      ...recent.map(listed),
+      ...suspended.runs,
+      ...inTransit.map(listed),
+      ...recorded.runs,
+    ];
+    const byId = new Map(found.map((run) => [run.id, run]));
     const all = [...byId.values()]
       .filter(({ ordinal }) => ordinal >= reached)
       .toSorted(newestFirst);
@@ -446,32 +458,35 @@ export class RunDirectory {
 
   async count(asked: RunFilter): Promise<RunTotal> {
     const filter = await this.#withSettledRuns(asked);
-    const ids = (await this.#inMemory(filter, Infinity)).map(({ id }) => id);
-    const total = await this.#deps.history.reader()?.count(filter, ids);
-    const { runs, exact } = total ?? { runs: ids.length, exact: true };
-    const suspended = await this.#suspended.count(filter);
-    return { runs: runs + suspended.runs, exact: exact && suspended.exact };
+    const { recent, suspended, inTransit } = await this.#readUnrecorded(filter, Infinity, () =>
+      this.#suspended.countOrList(filter),
+    );
+    // The index's count changes together with the run table, so it already includes the runs in transit.
+    const isCounted = typeof suspended === 'number';
+    const ids = new Set([...recent, ...(isCounted ? [] : inTransit)].map(({ id }) => id));
+    const total = await this.#deps.history.reader()?.count(filter, [...ids]);
+    const { runs, exact } = total ?? { runs: ids.size, exact: true };
+    if (isCounted) return { runs: runs + suspended, exact };
+    const others = suspended.runs.filter(({ id }) => !ids.has(id));
+    return { runs: runs + others.length, exact: exact && suspended.reached === 0 };
   }
 
   /** The newest run of each of the DAGs with these ids. */
   async latestOf(dags: readonly string[]): Promise<LatestRuns> {
-    const { invocations, history, remote } = this.#deps;
-    const elsewhere = (await remote?.recent()) ?? [];
-    // Read memory before the history, because a run leaves memory when it ends.
-    const recent = invocations.all(newestOfEachProgram);
-    const recorded = await history.reader()?.latest(dags);
+    const wanted = new Set(dags);
+    const unrecorded = await this.#newestUnrecorded(
+      [{ kind: 'dag', ids: dags }],
+      (cohort) => wanted.has(cohort.program.id) && !cohort.isTrial,
+    );
+    const recorded = await this.#deps.history.reader()?.latest(dags);
     const latest: LatestRuns = new Map();
-    for (const record of recent) {
+    for (const record of unrecorded.recent) {
       if (record.program.kind !== 'dag' || latest.has(record.program.id) || isTrial(record))
         continue;
       const durationUs = record.answer?.durationUs ?? 0;
       keepIfLater(latest, record.program.id, { ...record, status: statusOf(record), durationUs });
     }
-    const wanted = new Set(dags);
-    const suspended = await invocations.accepted.store.suspended.newestOfEach(
-      (cohort) => wanted.has(cohort.program.id) && !cohort.isTrial,
-    );
-    for (const run of [...elsewhere, ...suspended])
+    for (const run of unrecorded.others)
       if (run.program.kind === 'dag' && !isTrial(run)) keepIfLater(latest, run.program.id, run);
     for (const [dag, run] of recorded ?? []) keepIfLater(latest, dag, run);
     return latest;
@@ -479,18 +494,13 @@ export class RunDirectory {
 
   /** The programs of the kept runs of DAGs, or of functions called alone. */
   async programsOf(kind: DefinitionKind): Promise<readonly Program[]> {
-    const { invocations, history, remote } = this.#deps;
-    const elsewhere = (await remote?.recent()) ?? [];
-    const suspended = await invocations.accepted.store.suspended.newestOfEach(
+    const { recent, others } = await this.#newestUnrecorded(
+      [],
       ({ program }) => program.kind === kind,
     );
-    const recent = new Set(
-      [...invocations.all(newestOfEachProgram), ...elsewhere, ...suspended].map(
-        ({ program }) => program,
-      ),
-    );
-    const recorded = (await history.reader()?.programs()) ?? [];
-    return [...recent, ...recorded].filter((program) => program.kind === kind);
+    const programs = new Set([...recent, ...others].map(({ program }) => program));
+    const recorded = (await this.#deps.history.reader()?.programs()) ?? [];
+    return [...programs, ...recorded].filter((program) => program.kind === kind);
   }
 
   /** The marks of each run, in the same order; `undefined` where nothing is recorded. */
@@ -515,43 +525,76 @@ export class RunDirectory {
   }
 
   /**
-   * The matching runs that the history may lack. If the filter needs events, waits until the log has them and
-   * returns no runs.
+   * Calls `read`, which reads the stored suspended runs and this machine's memory. Also returns the matching
+   * runs that were in transit between the two meanwhile, which `read` may have missed. Every read of all
+   * unfinished runs goes through here, and reads the history afterwards, because an ended run moves there.
+   *
+   * Waits for the lock of such a run, so the caller must not hold a run's lock.
    */
-  async #inMemory(filter: RunFilter, limit: number): Promise<readonly RunRecord[]> {
-    const elsewhere = (await this.#deps.remote?.recent(filter.argument !== undefined)) ?? [];
-    if (needsEvents(filter)) {
-      await this.#deps.whenLogged();
-      return [];
-    }
-    return this.#amongRecent(filter, limit, elsewhere);
+  async #withInTransit<T>(
+    filter: RunFilter,
+    read: () => Promise<T>,
+  ): Promise<T & { readonly inTransit: readonly RunRecord[] }> {
+    const mayShow = findsUnfinished(filter, 'running') || findsUnfinished(filter, 'suspended');
+    const [result, ids] = await this.#deps.invocations.accepted.table.trackTransits(
+      ({ program }) => mayShow && isOfTargets(program, filter.targets),
+      read,
+    );
+    const found = await Promise.all(Array.from(ids, (id) => this.#findRecord(id)));
+    const inTransit = found.flatMap((run) => (run ? this.#withEarlyPin(run) : []));
+    return { ...result, inTransit: inTransit.filter(this.#matcherOf(filter)) };
   }
 
-  /**
-   * Reads this machine's memory again after a read of the suspended runs. A run that was resumed between the
-   * two reads is in neither result, and neither is one whose resume is still being saved.
-   */
-  async #woken(filter: RunFilter, limit: number): Promise<readonly RunRecord[]> {
-    if (needsEvents(filter)) return [];
-    const saved = this.#deps.invocations.accepted.table.whenWoken();
-    // Do not wait first, because a run that is in memory now may be suspended again by then.
-    const runs = await this.#amongRecent(filter, limit, []);
-    if (saved === undefined) return runs;
-    await saved;
-    return [...runs, ...(await this.#amongRecent(filter, limit, []))];
+  /** The matching runs that the history may lack. A run may be in several parts of the result. */
+  async #readUnrecorded<T>(filter: RunFilter, limit: number, readSuspended: () => Promise<T>) {
+    const elsewhere = await this.#elsewhere(filter);
+    return this.#withInTransit(filter, async () => ({
+      suspended: await readSuspended(),
+      recent: await this.#amongRecent(filter, limit, elsewhere),
+    }));
   }
 
+  /** Runs that the history may lack, among them the newest of each program in memory and of these cohorts. */
+  async #newestUnrecorded(targets: RunFilter['targets'], isOf: (cohort: Cohort) => boolean) {
+    const { invocations, remote } = this.#deps;
+    const elsewhere = (await remote?.recent()) ?? [];
+    const { suspended, recent, inTransit } = await this.#withInTransit({ targets }, async () => ({
+      suspended: await invocations.accepted.store.suspended.newestOfEach(isOf),
+      recent: invocations.all(newestOfEachProgram),
+    }));
+    return { recent, others: [...elsewhere, ...suspended, ...inTransit] };
+  }
+
+  /** The matching runs that are in the memory of any machine. */
+  async #inMemory(filter: RunFilter): Promise<readonly RunRecord[]> {
+    return this.#amongRecent(filter, Infinity, await this.#elsewhere(filter));
+  }
+
+  /** The runs that the machines report. If the filter needs events, also waits until the log has them. */
+  async #elsewhere(filter: RunFilter): Promise<readonly RunRecord[]> {
+    const runs = (await this.#deps.remote?.recent(filter.argument !== undefined)) ?? [];
+    if (needsEvents(filter)) await this.#deps.whenLogged();
+    return runs;
+  }
+
+  #matcherOf(filter: RunFilter): (run: RunRecord) => boolean {
+    const matches = this.#deps.history.matcherOf(filter);
+    return (run) =>
+      matches(run) && (filter.pinned === undefined || filter.pinned === (run.isPinned ?? false));
+  }
+
+  /** Returns no runs if the filter needs events, which only the history can search. */
   async #amongRecent(
     filter: RunFilter,
     limit: number,
     elsewhere: readonly RunRecord[],
   ): Promise<readonly RunRecord[]> {
+    if (needsEvents(filter)) return [];
     const runs: RunRecord[] = [];
-    const matches = this.#deps.history.matcherOf(filter);
+    const matches = this.#matcherOf(filter);
     const offer = (offered: RunRecord): void => {
       const run = this.#withEarlyPin(offered);
-      const { isPinned = false } = run;
-      if (matches(run) && isPinned === (filter.pinned ?? isPinned)) runs.push(run);
+      if (matches(run)) runs.push(run);
     };
     const records = this.#deps.invocations.all((all) => candidatesAmong(all, filter, limit));
     await mapInSlices(this.#deps.turns, records, (record) => {

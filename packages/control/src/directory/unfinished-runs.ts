@@ -2,7 +2,6 @@
  * Finds the unfinished accepted runs that match a filter, without building records for runs that do not
  * match.
  */
-import type { RunTotal } from '@stormglass/contract';
 import type { InvocationId } from '@stormglass/core';
 import type { Store } from '@stormglass/runtime';
 import { findsUnfinished, isOfOrigin, isOfPeriod, type RunFilter } from '../ports/run-filter.ts';
@@ -85,7 +84,8 @@ export class SuspendedSearch {
     };
   }
 
-  async count(filter: RunFilter): Promise<RunTotal> {
+  /** The number of matching runs if the index has it, and otherwise the runs that a search finds. */
+  async countOrList(filter: RunFilter): Promise<number | RunPage> {
     const { suspended } = this.#deps.invocations.accepted.store;
     const isByCohort =
       findsUnfinished(filter, 'suspended') &&
@@ -94,9 +94,7 @@ export class SuspendedSearch {
     const counted = isByCohort
       ? await suspended.count(cohortsOf(filter), filter.before)
       : undefined;
-    if (counted !== undefined) return { runs: counted, exact: true };
-    const { runs, reached } = await this.list(filter, Infinity);
-    return { runs: runs.length, exact: reached === 0 };
+    return counted ?? this.list(filter, Infinity);
   }
 
   async #named(name: string): Promise<InvocationId[]> {

@@ -54,7 +54,9 @@ const LOADED_AT_ONCE_MAX = 200;
 export class RunTable {
   readonly #deps: TableDependencies;
   readonly #entries = new InFlightMap<InvocationId, Entry>();
-  readonly #waking = new Set<Promise<Step>>();
+  /** The suspended runs whose change is being saved. The store may no longer list them. */
+  readonly #waking = new Set<Run>();
+  readonly #trackers = new Set<(run: Run) => void>();
 
   constructor(deps: TableDependencies) {
     this.#deps = deps;
@@ -90,11 +92,22 @@ export class RunTable {
   }
 
   /**
-   * Resolves when the changes of suspended runs that are being saved have reached the table. Until then, the
-   * store may no longer list such a run. Returns `undefined` if there is none.
+   * Calls `read`, and also returns the ids of the wanted runs that were in transit meanwhile: those that were
+   * suspended, resumed or changed while suspended, and those whose resume is still being saved. A read of
+   * both the table and the stored suspended runs, in either order, finds every other unfinished run.
    */
-  whenWoken(): Promise<unknown> | undefined {
-    return this.#waking.size === 0 ? undefined : Promise.allSettled(this.#waking);
+  async trackTransits<T>(
+    isWanted: (run: Run) => boolean,
+    read: () => Promise<T>,
+  ): Promise<readonly [T, ReadonlySet<InvocationId>]> {
+    const ids = new Set<InvocationId>();
+    const track = (run: Run): void => {
+      if (isWanted(run)) ids.add(run.saved.id);
+    };
+    this.#trackers.add(track);
+    const result = await read().finally(() => this.#trackers.delete(track));
+    for (const run of this.#waking) track(run);
+    return [result, ids];
   }
 
   /** Adds a run that an earlier controller left in the store. */
@@ -214,24 +227,15 @@ export class RunTable {
     return done;
   }
 
-  #apply(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
-    const isOfSuspended = entry.run === undefined && event.type !== 'accepted';
-    const applied = this.#saveAndEnter(entry, before, event);
-    if (isOfSuspended) {
-      const forget = (): void => void this.#waking.delete(applied);
-      this.#waking.add(applied);
-      applied.then(forget, forget);
-    }
-    return applied;
-  }
-
-  async #saveAndEnter(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
+  async #apply(entry: Entry, before: Run, event: RunEvent): Promise<Step> {
     const { store, stepContext, onBug } = this.#deps;
+    const isNew = event.type === 'accepted';
     let next = step(before, event, stepContext());
     while (next.write !== undefined) {
       entry.saving = next.run;
+      if (!isNew && before.state.status === 'suspended') this.#waking.add(before);
       try {
-        await store.write(before, next.run, next.write, event.type === 'accepted');
+        await store.write(before, next.run, next.write, isNew);
         break;
       } catch (error) {
         if (next.ifRefused === undefined) throw error;
@@ -239,9 +243,9 @@ export class RunTable {
         next = next.ifRefused;
       } finally {
         entry.saving = undefined;
+        this.#waking.delete(before);
       }
     }
-    const isNew = event.type === 'accepted';
     if (isNew || next.run !== before) this.#enter(entry, isNew ? undefined : before, next);
     return next;
   }
@@ -249,6 +253,8 @@ export class RunTable {
   #enter(entry: Entry, before: Run | undefined, { run, effects = [] }: Step): void {
     const { scope, onStep, onBug } = this.#deps;
     entry.run = run?.state.status === 'suspended' ? undefined : run;
+    for (const one of [before, run])
+      if (one?.state.status === 'suspended') for (const track of this.#trackers) track(one);
     if (run?.state.status !== before?.state.status) entry.cancelTimer?.();
     try {
       onStep(before, run, effects);
