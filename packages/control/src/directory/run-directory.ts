@@ -461,14 +461,16 @@ export class RunDirectory {
     const { recent, suspended, inTransit } = await this.#readUnrecorded(filter, Infinity, () =>
       this.#suspended.countOrList(filter),
     );
-    // The index's count changes together with the run table, so it already includes the runs in transit.
+    // The index has no ids, and its count changes together with the run table. Adding the runs in transit
+    // would count most of them twice.
     const isCounted = typeof suspended === 'number';
-    const ids = new Set([...recent, ...(isCounted ? [] : inTransit)].map(({ id }) => id));
+    const found = isCounted ? recent : [...recent, ...inTransit, ...suspended.runs];
+    const ids = new Set(found.map(({ id }) => id));
     const total = await this.#deps.history.reader()?.count(filter, [...ids]);
     const { runs, exact } = total ?? { runs: ids.size, exact: true };
-    if (isCounted) return { runs: runs + suspended, exact };
-    const others = suspended.runs.filter(({ id }) => !ids.has(id));
-    return { runs: runs + others.length, exact: exact && suspended.reached === 0 };
+    return isCounted
+      ? { runs: runs + suspended, exact }
+      : { runs, exact: exact && suspended.reached === 0 };
   }
 
   /** The newest run of each of the DAGs with these ids. */
