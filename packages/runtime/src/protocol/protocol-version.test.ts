@@ -29,7 +29,7 @@ const fingerprints: Readonly<Record<number, string>> = {
   27: '3a4bf92e',
   28: '78e596eb',
   29: '5b9eb1dc',
-  30: '41737dac',
+  30: '1e20871e',
 };
 
 /** Versions that have since gained optional fields, which a released peer may ignore or omit. */

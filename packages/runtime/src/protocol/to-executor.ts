@@ -126,8 +126,8 @@ const executorStart = z.object({
   nominalStartMs: z.number().optional(),
   seed: z.string().optional(),
   /**
-   * The run is at `serializable`, and its scheduler understands `end-reads`, `reread` and locks of several
-   * keys.
+   * The run is at `serializable`, and its scheduler understands `end-reads`, `reread`, `mismatch` and locks
+   * of several keys.
    */
   locksReads: z.literal(true).optional(),
   /** The readings that led up to the unsafe requests of earlier attempts. */

@@ -132,6 +132,7 @@ interface CloudApiOptions extends ReplayedCallsOptions {
   readonly address: Address;
   readonly strategies: ProtocolStrategies;
   readonly callingsOf: (call: Call) => Callings;
+  readonly tellMismatch: (local: LocalAttempt, path: string, then: () => void) => void;
   /** Restarts an attempt that cannot continue consistently. The pending request gets no reply. */
   readonly restart: (call: Call, reason: RestartReason) => void;
 }
@@ -270,7 +271,7 @@ export class CloudApi {
       keys,
     };
     noteEarlyReads(local, keys);
-    this.#gets.send(this.#cache, message, (result) =>
+    this.#askCache(this.#gets, local, message, (result) =>
       then(
         local.start.stream === undefined
           ? result
@@ -366,7 +367,7 @@ export class CloudApi {
   /** Like {@link storeResult}, for a sink that consists of nested calls. */
   store(writer: Writer, key: Key, value: EncodedValue, then: (result: WriteResult) => void): void {
     const message = this.#writeMessage(writer, key, { type: 'put', value }, writer.local.trace);
-    this.#writes.send(this.#cache, message, then);
+    this.#askCache(this.#writes, writer.local, message, then);
   }
 
   /** Lets later calls of the function read the writes of an invocation's only call before the commit. */
@@ -826,12 +827,8 @@ export class CloudApi {
       if (isValidated === true)
         for (const key of keys)
           (call.updates ??= new Map()).set(key, versionOf(base.writes.get(key)));
-      const { restart, failure } = result;
-      if (restart !== undefined) this.#options.restart(call, restart);
-      else if (failure !== undefined)
-        this.#options.outbound.afterMismatch(call, failure, () =>
-          reply({ status: 'refused', failure }),
-        );
+      if (result.restart !== undefined) this.#options.restart(call, result.restart);
+      else if (result.failure !== undefined) reply({ status: 'refused', failure: result.failure });
       // Bypass `#withValues`, which would answer with the text of a large set instead of its expiry.
       else if (isOfExpiry === true) reply({ status: 'values', values: valuesOf(result.found) });
       else {
@@ -846,7 +843,25 @@ export class CloudApi {
         });
       }
     };
-    this.#gets.send(this.#cache, message, awaited(call, onResult));
+    this.#askCache(this.#gets, local, message, awaited(call, onResult));
+  }
+
+  /**
+   * A session keeps one version of each key, but a `lattice-mismatch` may rest on a second one. So such a
+   * reply is held until the scheduler knows of it. A run that waits for locks locks the key instead.
+   */
+  #askCache<Result extends GetResult | WriteResult>(
+    requests: Requests<Result>,
+    local: LocalAttempt,
+    message: MessageOf<'cache.get' | 'cache.write'>,
+    then: (result: Result) => void,
+  ): void {
+    requests.send(this.#cache, message, (result) => {
+      const isMismatch = result.failure?.type === 'lattice-mismatch';
+      if (isMismatch && local.locksReads && local.lockedKeys === undefined)
+        this.#options.tellMismatch(local, message.node, () => then(result));
+      else then(result);
+    });
   }
 
   /** Gets and writes share one sequence: the simulator's recorder pairs replies by number alone. */
@@ -863,7 +878,7 @@ export class CloudApi {
     then: (result: WriteResult) => void,
   ): void {
     const message = this.#writeMessage(call, key, write, trace, line);
-    this.#writes.send(this.#cache, message, awaited(call, then));
+    this.#askCache(this.#writes, call.local, message, awaited(call, then));
   }
 
   #writeMessage(
@@ -906,13 +921,11 @@ export class CloudApi {
             });
             return;
           }
-          this.#options.outbound.afterMismatch(call, failure, () => {
-            call.writesWaiting -= 1;
-            call.flushedWrites?.noteWritten(key);
-            const next = failure === undefined ? recordWriter(session, key, call.path) : session;
-            if (this.#joinSession(call, base, next))
-              end(() => this.#answerWrite(call, failure, reply));
-          });
+          call.writesWaiting -= 1;
+          call.flushedWrites?.noteWritten(key);
+          const next = failure === undefined ? recordWriter(session, key, call.path) : session;
+          if (this.#joinSession(call, base, next))
+            end(() => this.#answerWrite(call, failure, reply));
         });
       };
       send();

@@ -10,7 +10,6 @@ import {
   type Failure,
   isWaitPath,
   type Key,
-  levelTraits,
   withRequirement,
 } from '@stormglass/core';
 import { FETCH_GRACE_MS, FETCHES_PER_CALL_MAX, runLimitsOf } from '../../limits.ts';
@@ -276,19 +275,6 @@ export class OutboundCalls {
   /** Ends a read-only transaction. `then` does not run once the call has ended. */
   endReads(call: Call, reads: Dependencies, then: () => void): void {
     this.#ask(call, { type: 'end-reads', reads }, then);
-  }
-
-  /**
-   * Calls `then` when the function may learn of the cache's reply. A session keeps one version of each key,
-   * but a `lattice-mismatch` may rest on a second one, so the scheduler must know of it first. A run
-   * that waits for locks has locked the key instead. `then` does not run once the call has ended.
-   */
-  afterMismatch(call: Call, failure: Failure | undefined, then: () => void): void {
-    const isValidated =
-      failure?.type === 'lattice-mismatch' && levelTraits[call.session.level].validatesAll;
-    if (isValidated && call.local.lockedKeys === undefined)
-      this.#ask(call, { type: 'mismatch' }, then);
-    else then();
   }
 
   /** Asks the scheduler to restart the attempt if one of these versions has been replaced. */

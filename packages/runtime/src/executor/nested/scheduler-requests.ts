@@ -1,7 +1,8 @@
 /**
  * The requests that nested calls send to the scheduler. They resolve the callee of `cloud.invoke` or the
  * target of `cloud.start`, load the item results of earlier segments, and ask for permission to begin under a
- * shield or in a limited space. A call also reports its result here, for its run's request log.
+ * shield or in a limited space. A call also reports a `lattice-mismatch` here, and its result for its run's
+ * request log.
  */
 import {
   type CallId,
@@ -85,6 +86,7 @@ export class SchedulerRequests {
   readonly #invoked = new Answers<Invoked>();
   readonly #started = new Answers<readonly Parameter[]>();
   readonly #shielded = new Answers<undefined>();
+  readonly #mismatches = new Answers<undefined>();
 
   constructor(options: SchedulerRequestsOptions) {
     this.#options = options;
@@ -175,6 +177,21 @@ export class SchedulerRequests {
         () => take(succeed(undefined)),
       );
     this.#shielded.get(local, '', ask, then);
+  }
+
+  /** `then` runs once the scheduler knows that it must not validate the attempt in the past. */
+  tellMismatch(local: LocalAttempt, path: string, then: () => void): void {
+    const ask = (take: Take<undefined>): void =>
+      this.#send(
+        local,
+        {
+          type: 'scheduler.outbound',
+          ...this.#fieldsOf(local, { path }),
+          ask: { type: 'mismatch' },
+        },
+        () => take(succeed(undefined)),
+      );
+    this.#mismatches.get(local, '', ask, then);
   }
 
   /** `then` runs once the server has the result of a call that has made an unsafe request. */

@@ -187,7 +187,7 @@ export const outboundAsk = z.discriminatedUnion('type', [
   z.object({ type: z.literal('end-reads'), reads: dependencies }),
   /**
    * The call is about to learn a key's kind from a `lattice-mismatch`, so the attempt must not be validated
-   * in the past. Answered with `executor.locked`, unless the attempt ends.
+   * in the past. The call waits for `executor.noted`. May arrive more than once.
    */
   z.object({ type: z.literal('mismatch') }),
   /** The call keeps reading these versions again. If one is stale, the attempt restarts. Not answered. */

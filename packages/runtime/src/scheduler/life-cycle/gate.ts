@@ -182,7 +182,7 @@ export class Gate {
   #onMismatch(invocation: Invocation, { from, request }: Outbound): void {
     const { ports, commits } = this.#options;
     commits.noteMismatch(invocation);
-    ports.transport.send(from, { type: 'executor.locked', request });
+    ports.transport.send(from, { type: 'executor.noted', request });
   }
 
   #onReread(invocation: Invocation, message: Outbound, reads: Dependencies): void {
