@@ -31,7 +31,8 @@ type Requester = 'request' | 'watch';
 
 const NO_HISTORY: Failure = {
   type: 'unavailable',
-  detail: 'Traffic is counted from the history, and this server keeps no history. See HISTORY_MB.',
+  detail:
+    'Traffic is counted from the history, and this server records none: HISTORY_MB is 0, or its log says why.',
 };
 
 interface TrafficDependencies {

@@ -94,11 +94,13 @@ export function parseLine(
 }
 
 function* linesWith(text: string, part: string): Generator<string> {
-  for (let at = text.indexOf(part); at >= 0;) {
+  // A line has no line break, and such a part would match between two lines.
+  if (part.includes('\n')) return;
+  for (let at = text.indexOf(part); at >= 0 && at < text.length;) {
     const lineBreak = text.indexOf('\n', at);
     const end = lineBreak < 0 ? text.length : lineBreak;
     yield text.slice(text.lastIndexOf('\n', at) + 1, end);
-    at = text.indexOf(part, end);
+    at = text.indexOf(part, end + 1);
   }
 }
 

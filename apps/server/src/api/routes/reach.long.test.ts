@@ -64,7 +64,9 @@ test('a wrong tax rate reaches its orders, and through them the charges', async 
   ]);
   expect(back.rows[0]).toMatchObject({ invocation: payment, arguments: { seat: 'A1' } });
   expect(back.rows.find(({ key }) => key === 'price:tax')).toMatchObject({ etag, preview: '0.91' });
-  expect((await send('GET', '/api/v1/reach?key=price:tax&etag=0000000000')).statusCode).toBe(404);
+  // The etag is searched for in the history's lines, where a line break must not match.
+  for (const unknown of ['0000000000', '%0A', '%0A1', '%22%22'])
+    expect((await send('GET', `/api/v1/reach?key=price:tax&etag=${unknown}`)).statusCode).toBe(404);
   expect((await send('GET', '/api/v1/reach?key=absent')).statusCode).toBe(404);
 });
 
