@@ -47,6 +47,16 @@ function sideOf(own: Address, other: Address): LinkSide {
   return isOnWorker(own) ? 'worker' : 'server';
 }
 
+/**
+ * The scheduler keeps one plan, with its measured times, for each object of definitions that runs bring. A
+ * copy for each message would make it forget those times, and so place runs differently.
+ */
+function withSameDefinitions(sent: RoleMessage, copy: RoleMessage): RoleMessage {
+  if (sent.type !== 'scheduler.invoke' || copy.type !== sent.type) return copy;
+  const { program, definitions } = sent;
+  return { ...copy, ...(program && { program }), ...(definitions && { definitions }) };
+}
+
 export class StrictLinks implements MessageCodec {
   /** Sender → recipient → their connection. */
   readonly #connections = new Map<SimLifetime, Map<SimLifetime, Connection>>();
@@ -58,7 +68,8 @@ export class StrictLinks implements MessageCodec {
   }
 
   copy(message: RoleMessage): RoleMessage {
-    return messageIn(this.#parser.decode({ type: 'message', to: '', message }));
+    const parsed = messageIn(this.#parser.decode({ type: 'message', to: '', message }));
+    return withSameDefinitions(message, parsed);
   }
 
   carry(passage: Passage): RoleMessage {
@@ -68,7 +79,7 @@ export class StrictLinks implements MessageCodec {
     const wireFrames = wireFramesOf(connection, sent);
     const arrived = messageIn(this.#transmit(connection, wireFrames));
     // The decoder has parsed a frame that travelled as it is, which is all that `copy` would do.
-    if (wireFrames[0] === sent && arrived !== message) return arrived;
+    if (wireFrames[0] === sent && arrived !== message) return withSameDefinitions(message, arrived);
     const path = differenceOf(message, arrived);
     if (path === undefined) return this.copy(message);
     throw new Error(`The link from ${from} to ${to} has changed ${message.type}${path}`);
