@@ -23,10 +23,15 @@ test('Live names a contended key, and Step explains a refused commit', async ({ 
   await expect(page.getByText(/\d+ lock waits?/u)).toBeVisible();
   await expect(page.getByText('Runs compete for "jar".')).toBeVisible();
 
-  await page.goto(`/d/tips/r/${restarted[0].invocation}?t=0&key=jar`);
+  // A run that is refused because of another run's lock may have the newest version, and then has no verdict.
+  const traces = await Promise.all(restarted.map(({ invocation }) => api.trace(invocation)));
+  const outdated = traces
+    .map((events) => events.find(({ kind }) => kind === 'commit.refused'))
+    .find((refusal) => refusal !== undefined && refusal.because !== 'locked');
+  await page.goto(`/d/tips/r/${outdated.invocation}?t=0&key=jar`);
   await page.getByText('is refused').click();
   await expect(sentence(page)).toContainText('The commit is refused');
   await expect(page.getByTestId('step-verdict')).toHaveText(
-    /Refused\s*The store (?:has|is saving) a newer version than the run has read\.$/u,
+    /Refused\s*The store (?:has|is saving) a newer version than the run expects\.$/u,
   );
 });

@@ -35,7 +35,7 @@ export function raceCaption(left: NamedVersion, right: NamedVersion): Caption | 
 /** A refused commit has prevented a wrong result, so its caption is no warning. */
 const refusalCaption = (verb: string): Caption => ({
   title: 'Refused',
-  text: `The store ${verb} a newer version than the run has read.`,
+  text: `The store ${verb} a newer version than the run expects.`,
 });
 
 /** The caption for two rows of a comparison. */

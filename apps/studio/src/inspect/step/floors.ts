@@ -94,7 +94,7 @@ function comparisonAt(timeline: Timeline, head: Moment, { comparison }: KeyState
 }
 
 /**
- * The version that a refused attempt had read, beside the one that the store had by then. If the store was
+ * The version that a refused attempt expected, beside the one that the store had by then. If the store was
  * still saving the other run's write, that is the next version of the key.
  */
 function refusalOf(
@@ -120,7 +120,10 @@ function refusalOf(
   };
   return {
     kind: saving ? 'overtaken' : 'refused',
-    rows: [rowOf('the run', 'read', read), rowOf('the store', saving ? 'is saving' : 'has', found)],
+    rows: [
+      rowOf('the run', 'expects', read),
+      rowOf('the store', saving ? 'is saving' : 'has', found),
+    ],
   };
 }
 
