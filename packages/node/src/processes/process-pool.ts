@@ -71,6 +71,8 @@ interface Standby {
   readonly listenPath: string;
   readonly isJailed: boolean;
   readonly cancelTimer: () => void;
+  /** Whether the pool has killed the process because it was not ready in time. */
+  hasTimedOut: boolean;
   ready: ReadyProcess | undefined;
 }
 
@@ -255,6 +257,7 @@ export class ProcessPool {
       nodeTimers.after(LOW_PRIORITY_MS_MAX, () => launched.prioritise('full')),
       nodeTimers.after(START_TIMEOUT_MS, () => {
         log.error({ process: name }, 'a worker process was not ready in time');
+        standby.hasTimedOut = true;
         launched.kill();
       }),
     ];
@@ -269,6 +272,7 @@ export class ProcessPool {
       listenPath,
       isJailed,
       cancelTimer,
+      hasTimedOut: false,
       ready: undefined,
     };
     this.#standbys.add(standby);
@@ -284,8 +288,9 @@ export class ProcessPool {
     if (!this.#standbys.delete(standby) || this.#isClosed) return;
     const reason = describeExit(exit);
     this.#options.log.warn({ process: standby.name, reason }, 'a spare worker process ended');
-    // If the system refused to spawn the process, the jail is not the cause.
-    const hadJail = standby.isJailed && exit.startError === undefined;
+    // If the system refused to spawn the process, the jail is not the cause. Nor is a slow start evidence
+    // against the jail: a busy machine would otherwise lose it until the server restarts.
+    const hadJail = standby.isJailed && exit.startError === undefined && !standby.hasTimedOut;
     if (standby.ready === undefined) this.#onFailed(reason, hadJail);
     else this.#fill();
   }

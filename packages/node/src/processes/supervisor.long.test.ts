@@ -467,6 +467,27 @@ test('where no worker ever starts in the jail, workers run without it', async ()
   expect(warnings).toHaveLength(1);
 });
 
+test('a first start that takes too long does not give up the jail', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'supervisor-test-'));
+  onTestFinished(async () => {
+    vi.useRealTimers();
+    vi.unstubAllEnvs();
+    await rm(directory, { recursive: true });
+  });
+  // Passes the probe, and never gets to start a worker, as on a machine that is too busy.
+  const started = join(directory, 'started');
+  const program = `#!/bin/sh\nwhile [ "$1" != -- ]; do [ "$1" = --info-fd ] && : > '${started}' && exec /bin/sleep 600; shift; done; shift; exec "$@"\n`;
+  await writeFile(join(directory, 'bwrap'), program, { mode: 0o755 });
+  vi.stubEnv('PATH', directory);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  const { supervisor, lines } = await startCluster(0, { jail: FIXTURE_JAIL });
+  supervisor.addWorker().catch(() => undefined);
+  await vi.waitFor(() => expect(existsSync(started)).toBe(true));
+  vi.advanceTimersByTime(30_000);
+  await vi.waitFor(() => expect(lines.join('\n')).toContain('a spare worker process ended'));
+  expect(lines.filter((line) => line.startsWith('no worker ever started in the jail'))).toEqual([]);
+});
+
 test('a worker counts as busy while the parts of a session arrive', async () => {
   const busy: string[] = [];
   const { sendCommand, answers } = await startCluster(1, {
