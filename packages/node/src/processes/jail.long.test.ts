@@ -67,6 +67,14 @@ test('a jail that is required fails with bubblewrap’s words', async () => {
   );
 });
 
+test('a probe that is killed from outside neither weakens the jail nor gives it up', async () => {
+  // Only the strictest variant is killed, so a weaker one would pass.
+  await usePath(ONLY_WITHOUT_A_USER_NAMESPACE.replace('exit 1', 'kill -KILL $$$$'));
+  await expect(openJail({ codePaths: [], log: SILENT_LOG })).rejects.toThrow(
+    'the test of bubblewrap could not finish (SIGKILL)',
+  );
+});
+
 /** Bubblewrap's arguments for a container: user 1000, and a /proc of which a part is masked. */
 const CONTAINER =
   '--unshare-all --uid 1000 --ro-bind / / --dev /dev --proc /proc --tmpfs /proc/fs'.split(' ');

@@ -13,7 +13,7 @@ import { inLaterTurn } from '../turns.ts';
 import type { Log } from '../log.ts';
 import { nodeTimers } from '../system-ports.ts';
 import type { Jail } from './jail.ts';
-import { describeExit, startErrorOf } from './worker-exit.ts';
+import { describeExit, hasCrashed, startErrorOf } from './worker-exit.ts';
 import type { WorkerConnection } from './worker-listener.ts';
 import { type ProcessHandle, WorkerProcess } from './worker-process.ts';
 
@@ -71,8 +71,6 @@ interface Standby {
   readonly listenPath: string;
   readonly isJailed: boolean;
   readonly cancelTimer: () => void;
-  /** Whether the pool has killed the process because it was not ready in time. */
-  hasTimedOut: boolean;
   ready: ReadyProcess | undefined;
 }
 
@@ -257,7 +255,6 @@ export class ProcessPool {
       nodeTimers.after(LOW_PRIORITY_MS_MAX, () => launched.prioritise('full')),
       nodeTimers.after(START_TIMEOUT_MS, () => {
         log.error({ process: name }, 'a worker process was not ready in time');
-        standby.hasTimedOut = true;
         launched.kill();
       }),
     ];
@@ -272,7 +269,6 @@ export class ProcessPool {
       listenPath,
       isJailed,
       cancelTimer,
-      hasTimedOut: false,
       ready: undefined,
     };
     this.#standbys.add(standby);
@@ -288,9 +284,9 @@ export class ProcessPool {
     if (!this.#standbys.delete(standby) || this.#isClosed) return;
     const reason = describeExit(exit);
     this.#options.log.warn({ process: standby.name, reason }, 'a spare worker process ended');
-    // If the system refused to spawn the process, the jail is not the cause. Nor is a slow start evidence
-    // against the jail: a busy machine would otherwise lose it until the server restarts.
-    const hadJail = standby.isJailed && exit.startError === undefined && !standby.hasTimedOut;
+    // Only a process that failed by itself is evidence against the jail. A machine that refuses a start, or
+    // kills it for lack of time or memory, would otherwise lose its jail until the server restarts.
+    const hadJail = standby.isJailed && exit.startError === undefined && hasCrashed(exit);
     if (standby.ready === undefined) this.#onFailed(reason, hadJail);
     else this.#fill();
   }

@@ -467,6 +467,21 @@ test('where no worker ever starts in the jail, workers run without it', async ()
   expect(warnings).toHaveLength(1);
 });
 
+test('a first start that is killed from outside is repeated in the jail', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'supervisor-test-'));
+  onTestFinished(async () => {
+    vi.unstubAllEnvs();
+    await rm(directory, { recursive: true });
+  });
+  // Passes the probe, and ends for a worker as when the kernel has run out of memory.
+  const program =
+    '#!/bin/sh\nwhile [ "$1" != -- ]; do [ "$1" = --info-fd ] && exit 137; shift; done; shift; exec "$@"\n';
+  await writeFile(join(directory, 'bwrap'), program, { mode: 0o755 });
+  vi.stubEnv('PATH', directory);
+  const { supervisor } = await startCluster(0, { jail: FIXTURE_JAIL });
+  await expect(supervisor.addWorker()).rejects.toThrow('It ended with code 137');
+});
+
 test('a first start that takes too long does not give up the jail', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'supervisor-test-'));
   onTestFinished(async () => {

@@ -45,7 +45,7 @@ const ENDS_FROM_OUTSIDE: ReadonlySet<string | number | null> = new Set(
 );
 
 /** Whether the process is known to have failed by itself, and not to have been stopped or cut off. */
-export function hasCrashed({ code, signal }: WorkerExit): boolean {
+export function hasCrashed({ code, signal }: Pick<WorkerExit, 'code' | 'signal'>): boolean {
   const end = signal ?? code;
   return end !== null && end !== 0 && !ENDS_FROM_OUTSIDE.has(end);
 }
