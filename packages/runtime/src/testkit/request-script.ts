@@ -9,6 +9,7 @@
  *     by=pay~1                       The request's call, by default `pay`
  *     retried=pay                    The call is inside the node `pay`, which has a `retry`
  *     shown                          The key is in the body too
+ *     custom-header                  The key is in a header that is not known as an idempotency header
  *     dropped                        The call's writes are dropped
  *     key=x, key=new                 `w` to `z` and `new` stand for random keys. Others are the author's own
  *     after=/ann, to=llm             The preceding lookup, and the host. `llm` is harmless
@@ -49,6 +50,9 @@ function outcomeOf(answer: string, key: string): FetchOutcome {
   };
   return { type: 'response', ...head, headers: [], body: key, isBase64Encoded: false, bytes: 0 };
 }
+
+/** The keys of a script are short, so a longer one is a key that the repeat guard has made. */
+const nameOfKey = (key: string): string => (/[\da-f]{8}$/u.test(key) ? 'a new key' : key);
 
 const fieldIn = (words: readonly string[], name: string): string | undefined =>
   words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
@@ -147,7 +151,7 @@ class ScriptedRun {
       request: {
         method: 'POST',
         url: URL,
-        headers: [],
+        headers: [[words.includes('custom-header') ? 'x-order' : 'idempotency-key', text]],
         body,
         isBase64Encoded: false,
         redirect: 'follow',
@@ -159,6 +163,7 @@ class ScriptedRun {
         retriedIn: field('retried'),
       },
       origin: `${this.#segment} ${this.#attempt}`,
+      attempt: this.#attempt,
       host: field('to') ?? 'pay.example',
       lookup: field('after'),
       digestOf: (one) => one.body ?? '',
@@ -180,7 +185,8 @@ class ScriptedRun {
       guard.requests.noteOutcome(this.#ordinal, outcome);
       if (isAnswer(outcome)) this.#take(words, receiptOfAnswer(entry));
     }
-    const under = decision.idempotencyKey === undefined ? '' : ` under ${decision.idempotencyKey}`;
+    const under =
+      decision.idempotencyKey === undefined ? '' : ` under ${nameOfKey(decision.idempotencyKey)}`;
     return `sent${under}${sent.mismatch ? ` as ${sent.mismatch.kind}` : ''}, ${answer}`;
   }
 
@@ -188,7 +194,7 @@ class ScriptedRun {
     if (decision.type === 'reuse' && decision.response.type === 'response')
       return decision.response.body === key
         ? 'gets its response'
-        : `gets the response of ${decision.response.body}`;
+        : `gets the response of ${nameOfKey(decision.response.body)}`;
     if (decision.type !== 'stop') return decision.type;
     const { kind, earlier } = this.#guard.stoppedIn(this.#attempt) ?? {};
     return `stop: ${kind}${earlier?.idempotencyKey ? ` of ${earlier.idempotencyKey}` : ''}`;

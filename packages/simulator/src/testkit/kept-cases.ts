@@ -324,6 +324,14 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
             ),
         ) && held.values().some((capsule) => nextExpiryMs(capsule) < Infinity),
     ),
+  // The service has acted under a key that no committed call gave its request.
+  'repeats-a-request-whose-response-is-taken': (played) => {
+    const committed = [...(entriesOf(played, 'effects')[0]?.values.values() ?? [])].join();
+    return entriesOf(played, 'charge').some(
+      ({ hasActed, idempotencyKey }) =>
+        hasActed === true && !committed.includes(JSON.stringify(idempotencyKey)),
+    );
+  },
   'waits-for-what-an-earlier-start-had': (played) => {
     const { atUs = Infinity } = startWithDependencies(played) ?? {};
     return entriesOf(played, 'read').some((entry) => entry.atUs > atUs);

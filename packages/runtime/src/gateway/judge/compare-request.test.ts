@@ -26,6 +26,7 @@ describe('[JUDGE1] [JUDGE2] each status of an earlier request, against each outc
   };
   const NEXT = ['key=k0 body=ann', 'key=k1 body=ann', 'key=k0 body=ben', 'key=k1 body=ben'];
   const [SENT, OWN, DOUBT] = ['sent, 200', 'gets its response', 'sent as after-doubt, 200'];
+  const FRESH = 'sent under a new key, 200';
   const [REUSE, MOVED, KEY] = [
     'gets the response of k0',
     'stop: moved of k0',
@@ -52,7 +53,7 @@ describe('[JUDGE1] [JUDGE2] each status of an earlier request, against each outc
     ['repeated',        'unknown',  false,      SENT,      DOUBT,     SENT,       SENT],
     ['repeated',        'unknown',  true,       SENT,      DOUBT,     SENT,       SENT],
     ['response reused', 'success',  false,      'restart', SENT,      KEY,        SENT],
-    ['response reused', 'success',  true,       KEY,       SENT,      KEY,        SENT],
+    ['response reused', 'success',  true,       FRESH,     SENT,      KEY,        SENT],
   ] as const;
 
   test.each(TABLE)('%s, %s, behind a checkpoint: %s', (status, outcome, isBehind, ...results) => {
@@ -83,6 +84,28 @@ test.each(
     checkpoint
     key=ann body=ann -> gets the response of k0
     end -> no mark`,
+    'a request whose response another call has committed is sent once, under a new key': `
+    key=k0 body=ben by=a/pay retried=a -> sent, 201
+    try a~1
+    key=k1 body=ben by=b -> gets the response of k0
+    checkpoint in=a
+    key=k0 body=ben by=a~1/pay retried=a -> sent under a new key, 201
+    retry
+    key=k0 body=ben by=a~1/pay retried=a -> gets the response of a new key
+    end -> no mark`,
+    'it keeps its key if a retry has replaced that other call': `
+    key=ann body=ann -> sent, 201
+    retry
+    key=k1 body=ann by=order/pay retried=order -> gets the response of ann
+    checkpoint in=order
+    key=ann body=ann by=order~1/pay retried=order -> gets its response
+    end -> no mark`,
+    'it stops the run if its key is in no header that can be replaced': `
+    key=k0 body=ben by=a custom-header -> sent, 201
+    retry
+    key=k1 body=ben by=b custom-header -> gets the response of k0
+    checkpoint
+    key=k0 body=ben by=a custom-header -> stop: reused-key of k0`,
     'two own keys are two requests': `
     key=t1 body=refund -> sent, 201
     key=t2 body=refund -> sent, lost

@@ -217,7 +217,7 @@ function asReusedKey(
 function asRepeat(request: KeyedRequest, same: EarlierRequest, related: Related): Comparison {
   const status = related.statusOf(same);
   if (status === 'response-reused') return { type: 'wrong-reuse', earlier: same };
-  // A restart cannot undo a committed reuse, and the service would treat this request as a repeat.
+  // A restart cannot undo a committed reuse, and the repeat guard could not give this request a new key.
   if (status === 'reuse-committed')
     return { type: 'conflict', mismatch: { kind: 'reused-key', earlier: same } };
   // If the service mistook the request for another request before, it will do so again.

@@ -10,6 +10,7 @@ import type {
 } from '../../protocol/values/keyed-requests.ts';
 import { harmlessRemedy, OWN_KEY } from '../../protocol/values/request-findings.ts';
 import type { Mismatch } from './compare-request.ts';
+import { idOfRequest } from './earlier-request.ts';
 
 const SEND =
   'check the service\'s records, and use "stormglass retry --send", which sends every request ' +
@@ -52,6 +53,8 @@ function remedyOf(
       'The key is in the URL or the body, so only the same call can repeat it. Retry with ' +
       `the original data, or ${SEND}.`
     );
+  if (earlier.id === idOfRequest(request))
+    return 'Send the key in the header Idempotency-Key, and retry. The request is then sent under a new key.';
   if (kind === 'moved')
     return (
       'Retry with that request under its original key, so that the service can detect the ' +
@@ -79,11 +82,16 @@ export const stoppedRequestOf = (
 const withKey = ({ idempotencyKey }: ShownRequest): string =>
   idempotencyKey === '' ? 'without an idempotency key' : `with the key ${idempotencyKey}`;
 
-function causeOf({ kind, request, earlier }: StoppedRequest): string {
+function causeOf({ kind, request, earlier }: StoppedRequest, isRepeat: boolean): string {
   if (earlier === undefined)
     return (
       'The requests of the failed run were not kept, so there is no way to check that this ' +
       'one is neither a repeat nor taken for one.'
+    );
+  if (isRepeat)
+    return (
+      `It was sent earlier, and ${earlier.call} has committed its response for an equal request. ` +
+      'The service would treat the two requests as one.'
     );
   const sent = `${earlier.call} sent ${earlier.method} ${earlier.url} earlier`;
   if (kind === 'reused-key')
@@ -101,13 +109,16 @@ function causeOf({ kind, request, earlier }: StoppedRequest): string {
         'service may act twice.';
 }
 
-/** The message omits the bodies, because an endpoint may be configured to keep them out of the history. */
-export function failureOfStopped(stopped: StoppedRequest): Failure {
+/**
+ * The message omits the bodies, because an endpoint may be configured to keep them out of the history.
+ * @param isRepeat whether the earlier request has the same key and the same content
+ */
+export function failureOfStopped(stopped: StoppedRequest, isRepeat: boolean): Failure {
   const { call, method, url } = stopped.request;
   return {
     type: 'retry-does-not-fit',
     detail:
       `${call} did not send ${method} ${url} ${withKey(stopped.request)}. ` +
-      `${causeOf(stopped)} ${stopped.remedy}`,
+      `${causeOf(stopped, isRepeat)} ${stopped.remedy}`,
   };
 }

@@ -23,10 +23,11 @@
  * Tests: repeat-guard.test.ts covers the decisions, compare-request.test.ts each branch of the comparison,
  * and keyed-requests.test.ts the outcomes.
  */
-import { type Failure, tagOfText } from '@stormglass/core';
+import { type Failure, hashOfText, tagOfText } from '@stormglass/core';
 import { MISMATCH_WAIT_MS } from '../../limits.ts';
 import type { Intent, ResponseRecord } from '../../ports/fetch-service.ts';
 import type { Timers } from '../../ports/timers.ts';
+import { digitsOf } from '../../protocol/values/drawn-uuids.ts';
 import {
   attemptTagOf,
   type JudgeTerms,
@@ -37,11 +38,18 @@ import {
 import {
   type FetchOutcome,
   type FetchRequest,
+  idempotencyHeaderOf,
   previewOf,
   type RequestKey,
 } from '../../protocol/values/outbound.ts';
 import { compareRequest, type Comparison, hasOwnKey, type Mismatch } from './compare-request.ts';
-import { type EarlierRequest, keyAtHost, storedUseOf, type Use } from './earlier-request.ts';
+import {
+  type EarlierRequest,
+  idOfRequest,
+  keyAtHost,
+  storedUseOf,
+  type Use,
+} from './earlier-request.ts';
 import { KeyedRequests } from './keyed-requests.ts';
 import { failureOfStopped, stoppedRequestOf } from './mismatch-texts.ts';
 import { receiptOfLookup } from './receipts.ts';
@@ -49,7 +57,11 @@ import { isInFlight } from './request-state.ts';
 
 export type Decision =
   /** With `idempotencyKey`, the request is sent with that in place of its own. */
-  | { readonly type: 'send'; readonly keyed: Intent['keyed']; readonly idempotencyKey?: string }
+  | {
+      readonly type: 'send';
+      readonly keyed: Intent['keyed'];
+      readonly idempotencyKey?: string | undefined;
+    }
   /** The call gets the recorded outcome of its own request. */
   | { readonly type: 'replay'; readonly claim: RequestClaim | undefined }
   /** The call gets the response to an equal request of an earlier run, try or call. */
@@ -71,6 +83,7 @@ interface ToDescribe {
   readonly key: RequestKey;
   /** Names the segment and the attempt. */
   readonly origin: string;
+  readonly attempt: number;
   readonly host: string;
   /** The URL of the last safe request to that host. */
   readonly lookup: string | undefined;
@@ -93,6 +106,8 @@ export class RepeatGuard {
   readonly #expectedAgain = new Set<string>();
   /** The attempt and the digest of each URL that was last answered with "not found". */
   readonly #notFound = new Set<string>();
+  /** By `key`, the idempotency keys that {@link describe} has put in place of a request's own. */
+  readonly #newKeys = new Map<string, string>();
   #keylessRequests = 0;
   readonly #waiting = new Set<() => void>();
   #stopped:
@@ -106,7 +121,28 @@ export class RepeatGuard {
     this.requests.noteSaved(saved);
   }
 
-  describe({ request, key, origin, host, lookup, digestOf }: ToDescribe): KeyedRequest {
+  /**
+   * A checkpoint may have committed another call that reused the response to this very request. The two are
+   * then separate operations, and no restart can take the response back. The service would treat the request
+   * as a repeat, so it is described and sent under a new key, which is the same in every attempt.
+   */
+  describe(toDescribe: ToDescribe): KeyedRequest {
+    const { request, key, attempt } = toDescribe;
+    const described = this.#describe(toDescribe);
+    const same = this.requests.get(idOfRequest(described));
+    if (same?.committedUse !== 'response-reused' || this.#terms.onMismatch === 'send')
+      return described;
+    this.requests.noteCall(this.tagOf(attempt), key.call);
+    const isTaken = this.requests.statusOf(same, this.tagOf(attempt)) === 'reuse-committed';
+    if (!isTaken || idempotencyHeaderOf(request) === '') return described;
+    // Only the end changes, because a service may require a UUID or limit the length.
+    const end = digitsOf(hashOfText(`${same.key} ${same.reusedByKey}`));
+    const text = key.text.slice(0, -end.length) + end;
+    this.#newKeys.set(keyAtHost(described.host, text), text);
+    return this.describe({ ...toDescribe, key: { ...key, text } });
+  }
+
+  #describe({ request, key, origin, host, lookup, digestOf }: ToDescribe): KeyedRequest {
     const { text, hasCallKey, inContent, idempotencyKeys, call, retriedIn, keyPath } = key;
     const isKeyless = text === '';
     if (isKeyless) this.#keylessRequests += 1;
@@ -216,12 +252,20 @@ export class RepeatGuard {
     const stopped = stoppedRequestOf(request, mismatch, conflictKey);
     if (this.#stopped?.attempt !== attempt)
       this.#stopped = { attempt, request: stopped, at: mismatch };
-    return { type: 'stop', failure: failureOfStopped(stopped) };
+    return {
+      type: 'stop',
+      failure: failureOfStopped(stopped, earlier?.id === idOfRequest(request)),
+    };
   }
 
   #send(request: KeyedRequest, attempt: number, repeats: EarlierRequest | undefined): Decision {
     const keyedOf = (sent: KeyedRequest) => ({ attempt: this.tagOf(attempt), request: sent });
-    if (repeats === undefined) return { type: 'send', keyed: keyedOf(request) };
+    if (repeats === undefined)
+      return {
+        type: 'send',
+        keyed: keyedOf(request),
+        idempotencyKey: this.#newKeys.get(request.key),
+      };
     const { key, idempotencyKey } = repeats;
     if (request.isKeyless === true) return { type: 'send', keyed: keyedOf({ ...request, key }) };
     const keyed = keyedOf({ ...request, key, idempotencyKey, lentTo: request.key });

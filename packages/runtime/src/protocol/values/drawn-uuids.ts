@@ -7,7 +7,8 @@ import { hashOfText } from '@stormglass/core';
 /** With or without hyphens. */
 const UUID = /([\da-f]{8})-?[\da-f]{4}-?4[\da-f]{3}-?[\da-f]{4}-?[\da-f]{4}([\da-f]{8})/giu;
 
-const digitsOf = (word: number): string => (word >>> 0).toString(16).padStart(8, '0');
+/** Eight hexadecimal digits. */
+export const digitsOf = (word: number): string => (word >>> 0).toString(16).padStart(8, '0');
 
 const xor = (a: string, b: string): string =>
   digitsOf(Number.parseInt(a, 16) ^ Number.parseInt(b, 16));
