@@ -106,6 +106,40 @@ test.each(
     key=k1 body=ben by=b custom-header -> gets the response of k0
     checkpoint
     key=k0 body=ben by=a custom-header -> stop: reused-key of k0`,
+    "a node's retry opens a committed request only for its own later try": `
+    key=k0 body=tea by=a/pay retried=a -> sent, 201
+    checkpoint in=a
+    try a~1
+    key=k1 body=tea by=b -> sent, 201
+    checkpoint in=a
+    key=k2 body=tea by=c -> sent, 201
+    key=k3 body=tea by=a~1/pay retried=a -> gets the response of k0
+    end -> no mark`,
+    'so a committed reuse still holds for a call outside that retry': `
+    key=k0 body=tea by=b -> sent, 201
+    retry
+    key=k1 body=tea by=a/pay retried=a -> gets the response of k0
+    checkpoint in=a
+    try a~1
+    key=k0 body=tea by=b -> sent under a new key, 201
+    end -> no mark`,
+    'a retry with --send keeps the new key of a request': `
+    key=k0 body=tea by=a -> sent, 201
+    retry
+    key=k1 body=tea by=b -> gets the response of k0
+    checkpoint
+    retry send
+    key=k0 body=tea by=a -> sent under a new key, 201
+    end -> no mark`,
+    'the request that has caused a restart by a wrong reuse replaces no other': `
+    key=k1 body=charge -> sent, 201
+    key=k1 body=letter to=mail.example -> sent, 201
+    retry
+    key=k0 body=charge -> gets the response of k1
+    key=k0 body=letter to=mail.example -> gets the response of k1
+    key=k1 body=charge -> restart
+    restart
+    key=k0 body=charge -> sent, 201`,
     'two own keys are two requests': `
     key=t1 body=refund -> sent, 201
     key=t2 body=refund -> sent, lost

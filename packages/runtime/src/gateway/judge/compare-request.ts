@@ -266,7 +266,9 @@ function asKeylessRepeat(request: KeyedRequest, related: Related): Comparison | 
  * The new one then probably stands for the same operation, with other data.
  */
 function asReplacement(related: Related): Comparison | undefined {
-  const { ofCall, isAbandoned, isExpectedAgain, sendsAll } = related;
+  const { ofCall, withContent, isAbandoned, isExpectedAgain, sendsAll } = related;
+  // The run has restarted in order to send this content, for which it had reused the wrong response.
+  if (withContent.some(isExpectedAgain)) return undefined;
   const earlier = ofCall.find(
     (one) =>
       isAbandoned(one) &&

@@ -25,7 +25,7 @@ import {
   type Use,
   useOfStored,
 } from './earlier-request.ts';
-import { LaterTries } from './later-tries.ts';
+import { isInLaterTry, LaterTries } from './later-tries.ts';
 import {
   accountOf,
   afterFlight,
@@ -260,20 +260,30 @@ export class KeyedRequests {
       withKey: this.#byKey.get(request.key) ?? [],
       // Only a restart can abandon a request.
       ofCall: this.#tries.size > 1 ? (this.#byKeyPath.get(keyPathOfRequest(request)) ?? []) : [],
-      statusOf: (one) => this.statusOf(one, attempt),
+      statusOf: (one) => this.statusOf(one, attempt, request.call),
       isAbandoned: (one) => this.#isAbandoned(one, attempt),
-      reusedByKey: (one) => this.#reusedByKey(one, attempt),
+      reusedByKey: (one) => this.#reusedByKey(one, attempt, request.call),
       isOfEarlierTry: (one) => this.#isOfEarlierTry(one, attempt),
       isIncomplete: this.inherited.isIncomplete === true,
     };
   }
 
-  statusOf({ id }: Pick<EarlierRequest, 'id'>, attempt: string): RequestStatus {
+  /**
+   * A node's `retry` opens a committed request only for its own later try. That try may find the committed
+   * writes and skip the request, so another call that reused the response would never be acted on.
+   * @param call the call that asks; without it, the request is open if it is open for any call
+   */
+  statusOf({ id }: Pick<EarlierRequest, 'id'>, attempt: string, call?: string): RequestStatus {
     const entry = this.#entries.get(id);
     if (entry === undefined) return 'repeated';
     const claim = this.claimOn(entry, attempt);
     if (claim !== undefined) return claim.use;
-    if (entry.committedUse === undefined || this.#isReplaced(entry.call, attempt)) return 'open';
+    if (entry.committedUse === undefined) return 'open';
+    const isOpen =
+      call === undefined
+        ? entry.isReopened === true || this.#isReplaced(entry.call, attempt)
+        : isInLaterTry(call, entry.call);
+    if (isOpen) return 'open';
     return entry.committedUse === 'response-reused' ? 'reuse-committed' : 'repeated';
   }
 
@@ -283,8 +293,8 @@ export class KeyedRequests {
     return textOfKeyedRequests({ requests: Array.from(sent, toStored), ...more });
   }
 
-  #reusedByKey(earlier: EarlierRequest, attempt: string): string | undefined {
-    const status = this.statusOf(earlier, attempt);
+  #reusedByKey(earlier: EarlierRequest, attempt: string, call: string): string | undefined {
+    const status = this.statusOf(earlier, attempt, call);
     if (status !== 'response-reused')
       return status === 'reuse-committed' ? earlier.reusedByKey : undefined;
     const entry = this.#entries.get(earlier.id);

@@ -14,6 +14,12 @@ function triesIn(name: string): [string, number][] {
   });
 }
 
+/** Whether `call` is part of a later try of a node than the call `earlier` was. */
+export function isInLaterTry(call: string, earlier: string): boolean {
+  const retries = new Map(triesIn(call));
+  return triesIn(earlier).some(([node, retry]) => retry < (retries.get(node) ?? 0));
+}
+
 export class LaterTries {
   readonly #latest = new Map<string, number>();
 

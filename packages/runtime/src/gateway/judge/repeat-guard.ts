@@ -130,11 +130,10 @@ export class RepeatGuard {
     const { request, key, attempt } = toDescribe;
     const described = this.#describe(toDescribe);
     const same = this.requests.get(idOfRequest(described));
-    if (same?.committedUse !== 'response-reused' || this.#terms.onMismatch === 'send')
-      return described;
+    if (same === undefined || idempotencyHeaderOf(request) === '') return described;
     this.requests.noteCall(this.tagOf(attempt), key.call);
-    const isTaken = this.requests.statusOf(same, this.tagOf(attempt)) === 'reuse-committed';
-    if (!isTaken || idempotencyHeaderOf(request) === '') return described;
+    if (this.requests.statusOf(same, this.tagOf(attempt), key.call) !== 'reuse-committed')
+      return described;
     // Only the end changes, because a service may require a UUID or limit the length.
     const end = digitsOf(hashOfText(`${same.key} ${same.reusedByKey}`));
     const text = key.text.slice(0, -end.length) + end;

@@ -258,7 +258,8 @@ export class RequestAccount {
       const needsPerson = this.#needsPerson(request);
       const accounted = { ...request, ...this.#accountOf(request, needsPerson) };
       if (status === 'open') {
-        left.push(toStored({ ...accounted, committedUse: undefined }));
+        const isReopened = request.committedUse === undefined ? undefined : true;
+        left.push(toStored({ ...accounted, isReopened }));
         continue;
       }
       const { call, retriedIn, reusedByKey } = this.#requests.claimOn(request, attempt) ?? request;
@@ -269,6 +270,7 @@ export class RequestAccount {
         retriedIn,
         reusedByKey,
         committedUse,
+        isReopened: undefined,
         // A later try must still know that the response may belong to another request.
         mismatch: mayShareKey(request) ? request.mismatch : undefined,
       });

@@ -123,6 +123,8 @@ const keptRequest = keyedRequest.extend({
   isTold: z.boolean().optional(),
   /** Set if a checkpoint has committed a call that used the request. `call` then names that call. */
   committed: holding.optional(),
+  /** A node's `retry` has replaced that call, and its later try has not used the request yet. */
+  isReopened: z.boolean().optional(),
 });
 export type KeptRequest = z.infer<typeof keptRequest>;
 
