@@ -17,8 +17,9 @@ const charge = (run, customer, idempotencyKey, receipt, hasActed = true) => ({
   hasActed,
   status: 200,
 });
-const sent = (run, customer, key, receipt) => ({
+const sent = (run, customer, key, receipt, call = 'pay') => ({
   run,
+  call,
   item: `https://bank/ ${customer}`,
   key,
   receipt,
@@ -172,7 +173,39 @@ test('[FIT5] a rejection that comes after the end of its run cannot spare the en
 });
 
 test("[FIT1] a request that a node's retry commits again behind a checkpoint is one", () => {
-  const [first, again] = [sent('retry', 'ben', 'a', 1), sent('retry~2', 'ben', 'b', 1)];
-  expect(kindsIn([...RETRIED, BEN], [first, { ...again, isRetried: true }])).toEqual([]);
-  expect(kindsIn([...RETRIED, BEN], [first, again])).toEqual(['wrong-charge']);
+  const kindsOf = (first, again) =>
+    kindsIn(
+      [...RETRIED, BEN],
+      [sent('retry', 'ben', 'a', 1, first), sent('retry~2', 'ben', 'b', 1, again)],
+    );
+  expect(kindsOf('order/pay', 'order~1/pay')).toEqual([]);
+  expect(kindsOf('order/pay~1', 'order~1/pay')).toEqual([]);
+  expect(kindsOf('bill[0]/pay', 'bill~1[1]/pay')).toEqual([]);
+  expect(kindsOf('order/pay', 'order/tip')).toEqual(['wrong-charge']);
+  expect(kindsOf('bill[0]/pay', 'bill[1]~1/pay')).toEqual(['wrong-charge']);
+});
+
+test('[SIM47] a run may stop at the content of an unanswered request whose retry is behind a wait', () => {
+  const pay = { kind: 'pay', onFault: 'throw' };
+  const kindsOf = ({ status = 503, list = ['ben', 'ben'], keys = 'call', hasRetry = true }) =>
+    kindsIn(
+      [
+        { ...charge('first', '{"customer":"ben"}', 'first-0', undefined, false), status },
+        ended('first', 'retry-does-not-fit'),
+      ],
+      [],
+      {
+        runs: [{ customers: [list], keys }],
+        shape: { kind: 'list', concurrency: 2, inner: { kind: 'wait', hasRetry, inner: pay } },
+      },
+    );
+  expect(kindsOf({})).toEqual([]);
+  for (const change of [
+    { status: 200 },
+    { status: 402 },
+    { list: ['ben', 'cy', 'cy'] },
+    { keys: 'id' },
+    { hasRetry: false },
+  ])
+    expect(kindsOf(change)).toEqual(['needless-stop']);
 });

@@ -54,6 +54,15 @@ const KEYLESS_HOST = hostOf(SHOP_URLS.tokens);
 const hasAnswer = ({ receipt, status = 503 }: CommittedRequest): boolean =>
   receipt !== undefined || status < 500;
 
+/** Whether the two call names first differ in a node whose later try has the first of the calls. */
+function isInLaterTry(call: string, other: string): boolean {
+  const [own = [], others = []] = [call, other].map((name) => name.split(/(?=[/[])/u));
+  const at = own.findIndex((part, index) => part !== others[index]);
+  const [node, retry = '0'] = own[at]?.split('~') ?? [];
+  const [otherNode, otherRetry = '0'] = others[at]?.split('~') ?? [];
+  return node === otherNode && Number(retry) > Number(otherRetry);
+}
+
 function* ledger(family: Family): Iterable<Wrong> {
   const { entries, arrived, committed } = family;
   if (entries === undefined) return;
@@ -63,10 +72,9 @@ function* ledger(family: Family): Iterable<Wrong> {
     ({ item }) => item,
   );
   // A node's `retry` around a checkpoint commits a request again, which is still one request.
-  const isRepeat = ({ isRetried, receipt, run }: CommittedRequest): boolean =>
-    isRetried === true &&
+  const isRepeat = ({ call, receipt, run }: CommittedRequest): boolean =>
     committed.some(
-      (other) => other.receipt === receipt && other.run !== run && other.isRetried !== true,
+      (other) => other.receipt === receipt && other.run !== run && isInLaterTry(call, other.call),
     );
   const answered = committed.filter((one) => one.receipt !== undefined && !isRepeat(one));
   const byItem = Map.groupBy(answered, ({ item }) => item);
@@ -171,6 +179,28 @@ function* reachesPerson({ runs, entries }: Family): Iterable<Wrong> {
 const isParallel = (shape: Shape): boolean =>
   ('isParallel' in shape && shape.isParallel) || (shape.kind === 'list' && shape.concurrency > 1);
 
+const retriesAroundWait = (shape: Shape): boolean =>
+  shape.hasRetry === true &&
+  allShapesIn(shape).some((one) => one.kind === 'wait' || (one.kind === 'rounds' && one.waits));
+
+/**
+ * [SIM47] Whether a request without a usable response may have stayed open behind a wait, while a parallel
+ * call made an equal request under its own `cloud.invocation.key`.
+ */
+function mayMeetOpenRequest({ step: { shape, runs }, arrived, isLate }: Family): boolean {
+  const { customers: [list = []] = [], keys = '' } = runs[0] ?? {};
+  const twice = list.filter((customer, at) => list.indexOf(customer) !== at);
+  return (
+    keys.startsWith('call') &&
+    allShapesIn(shape).some((one) => isParallel(one) && allShapesIn(one).some(retriesAroundWait)) &&
+    arrived.some(
+      (one) =>
+        (isLate(one) || (one.status !== 200 && mayHaveActed(one))) &&
+        twice.some((customer) => one.item.includes(JSON.stringify(customer))),
+    )
+  );
+}
+
 /** Whether every try of every run makes the same requests, and a service can tell each repeat. */
 function isOrdinary({ step, wasInterrupted, arrived, isLate }: Family): boolean {
   const { shape, runs, faults, onMismatch, idempotencyKeys, takesNumbers = false } = step;
@@ -193,13 +223,9 @@ function isOrdinary({ step, wasInterrupted, arrived, isLate }: Family): boolean 
   // Parallel calls take their numbers in any order.
   if (takesNumbers && shapes.some(isParallel)) return false;
   // A node's `retry` takes new numbers for what a checkpoint has committed.
-  const waits = (candidate: Shape): boolean =>
-    candidate.kind === 'wait' || (candidate.kind === 'rounds' && candidate.waits);
-  if (
-    takesNumbers &&
-    shapes.some((candidate) => candidate.hasRetry === true && allShapesIn(candidate).some(waits))
-  )
-    return false;
+  if (takesNumbers && shapes.some(retriesAroundWait)) return false;
+  // It also repeats a rejected request. If a crash hides that outcome, the next attempt may need no retry.
+  if (step.correctsBody === true && wasInterrupted && shapes.some(retriesAroundWait)) return false;
   // A further round has another key, and takes another number.
   const hasRounds = shapes.some(
     (candidate) => candidate.kind === 'pay' && candidate.onFault === 'round',
@@ -224,7 +250,7 @@ function* leavesOrdinaryRuns(family: Family): Iterable<Wrong> {
     if (!OWN_OUTCOMES.has(outcome) && !(mayTimeOut && outcome === 'timeout'))
       yield ['needless-failure', `has ended as ${outcome}`];
   if (!isOrdinary(family)) return;
-  if (runs.some(({ outcome }) => outcome === STOPPED))
+  if (runs.some(({ outcome }) => outcome === STOPPED) && !mayMeetOpenRequest(family))
     yield ['needless-stop', 'was stopped, although nothing has changed'];
   if (runs.at(-1)?.outcome === 'succeeded' && entries.some((host) => host !== KEYLESS_HOST))
     yield ['needless-mark', 'is marked, although nothing has changed'];

@@ -101,8 +101,8 @@ export interface CommittedRequest {
   /** URL and body, without the key. */
   readonly item: string;
   readonly key: string;
-  /** Its call lies in a further try of a node's `retry`. */
-  readonly isRetried?: boolean | undefined;
+  /** The name of its call, in which each part that is in its nth retry is followed by `~n`. */
+  readonly call: string;
   /** Absent after a 5xx, or without an answer. */
   readonly receipt?: number | undefined;
   /** The 5xx that its call has received. */

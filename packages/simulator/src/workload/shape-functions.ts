@@ -176,7 +176,7 @@ class Sender {
       reply.status === 'fetched' && reply.outcome.type === 'response' ? reply.outcome : undefined;
     const status = response?.status;
     if (key === undefined || (status !== 200 && !isOpen(status))) return status;
-    const { invocation: run, name: call = '' } = yield* ownPlace();
+    const { invocation: run, node, name: call = node } = yield* ownPlace();
     const receipt = status === 200 ? Number(response?.body) : undefined;
     const sent: CommittedRequest = {
       run,
@@ -184,7 +184,7 @@ class Sender {
       key,
       receipt,
       status: receipt === undefined ? status : undefined,
-      isRetried: call.includes('~'),
+      call,
     };
     yield* put(`${committedPrefixOf(name)}${yield* callId()}/${id}`, sent);
     return status;
