@@ -132,6 +132,20 @@ test('[FIT3] an entry is no fault where a request is dropped, or its keys are no
     expect([wrong, right]).toEqual([['needless-mark'], []]);
 });
 
+test('[FIT3] a retry around a wait may leave a rejected request open only if its outcome is lost', () => {
+  const rejected = { ...charge('retry', 'ben', 'first-0', undefined, false), status: 400 };
+  const kindsOf = (faults, more) =>
+    kindsIn([...faults, ...RETRIED, BEN, rejected], [], {
+      ...REPORTED,
+      later: ['ben'],
+      shape: { kind: 'wait', hasRetry: true, inner: { kind: 'pay', onFault: 'throw' } },
+      ...more,
+    });
+  expect(kindsOf([CRASH], { correctsBody: true })).toEqual([]);
+  expect(kindsOf([], { correctsBody: true })).toEqual(['needless-mark']);
+  expect(kindsOf([CRASH], {})).toEqual(['needless-mark']);
+});
+
 test('[FIT3] a run times out only if a service never answers, and fails for no reason of the platform', () => {
   const kindsOf = (outcome, faults = []) => kindsIn([ended('first', outcome)], [], { faults });
   expect([kindsOf('timeout'), kindsOf('timeout', [[1, 'no answer']])]).toEqual([

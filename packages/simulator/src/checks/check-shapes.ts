@@ -224,8 +224,9 @@ function isOrdinary({ step, wasInterrupted, arrived, isLate }: Family): boolean 
   if (takesNumbers && shapes.some(isParallel)) return false;
   // A node's `retry` takes new numbers for what a checkpoint has committed.
   if (takesNumbers && shapes.some(retriesAroundWait)) return false;
-  // It also repeats a rejected request. If a crash hides that outcome, the next attempt may need no retry.
-  if (step.correctsBody === true && wasInterrupted && shapes.some(retriesAroundWait)) return false;
+  // It also repeats a rejected request. A fault may hide that outcome, and the next attempt need no retry.
+  const hasLostOutcome = wasInterrupted || arrived.some(isLate);
+  if (step.correctsBody === true && hasLostOutcome && shapes.some(retriesAroundWait)) return false;
   // A further round has another key, and takes another number.
   const hasRounds = shapes.some(
     (candidate) => candidate.kind === 'pay' && candidate.onFault === 'round',
@@ -235,11 +236,7 @@ function isOrdinary({ step, wasInterrupted, arrived, isLate }: Family): boolean 
   const isCancelled = runs.some(({ cancelsAfterMs }) => cancelsAfterMs !== undefined);
   const isLent = onMismatch !== 'send' && runs.every(({ sends }) => sends !== true);
   const mayBeUnknown =
-    wasInterrupted ||
-    isCancelled ||
-    faults.length > 0 ||
-    shapes.some(isParallel) ||
-    arrived.some(isLate);
+    hasLostOutcome || isCancelled || faults.length > 0 || shapes.some(isParallel);
   return keys !== 'drawn' || (isLent && !mayBeUnknown);
 }
 
