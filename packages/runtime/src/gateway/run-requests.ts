@@ -294,7 +294,7 @@ export class RunRequests {
     const origin = `${this.#options.invocation} ${judge.tagOf(attempt)}`;
     const lookup = this.#lookups.before(node, host);
     const digestOf = (one: FetchRequest): string => this.#bareDigestOf(one);
-    return judge.describe({ request, key, origin, attempt, host, lookup, digestOf });
+    return judge.describe({ request, key, origin, host, lookup, digestOf });
   }
 
   /**

@@ -8,6 +8,7 @@
  *     body=ann -> sent, 201          A request without a key
  *     by=pay~1                       The request's call, by default `pay`
  *     retried=pay                    The call is inside the node `pay`, which has a `retry`
+ *     was=pay                        The call's path before its node was renamed
  *     shown                          The key is in the body too
  *     custom-header                  The key is in a header that is not known as an idempotency header
  *     dropped                        The call's writes are dropped
@@ -161,9 +162,9 @@ class ScriptedRun {
         idempotencyKeys: /^[w-z]$|^new$/u.test(text) ? 'drawn' : undefined,
         call: field('by') ?? 'pay',
         retriedIn: field('retried'),
+        keyPath: field('was'),
       },
       origin: `${this.#segment} ${this.#attempt}`,
-      attempt: this.#attempt,
       host: field('to') ?? 'pay.example',
       lookup: field('after'),
       digestOf: (one) => one.body ?? '',

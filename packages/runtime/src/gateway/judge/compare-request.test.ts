@@ -140,6 +140,44 @@ test.each(
     key=k1 body=charge -> restart
     restart
     key=k0 body=charge -> sent, 201`,
+    'a committed reuse holds while a later try of its call has the response again': `
+    key=k0 body=tea by=a/pay retried=a -> sent, 201
+    try a~1
+    key=k1 body=tea by=b/pay retried=b -> gets the response of k0
+    checkpoint in=b
+    key=k1 body=tea by=b~1/pay retried=b -> gets the response of k0
+    key=k0 body=tea by=a~1/pay retried=a -> sent under a new key, 201
+    end -> no mark`,
+    'also if that call has no key, and has committed the response twice': `
+    key=k0 body=tea by=b -> sent, 201
+    retry
+    body=tea by=a/pay retried=a -> gets the response of k0
+    checkpoint in=a
+    body=tea by=a~1/pay retried=a -> gets the response of k0
+    checkpoint in=a
+    key=k0 body=tea by=b -> sent under a new key, 201
+    end -> no mark`,
+    'a reuse whose writes were dropped leaves the response to its request': `
+    key=k0 body=tea by=a/pay retried=a -> sent, 201
+    checkpoint in=a
+    key=k3 body=tea by=a~1/x retried=a dropped -> gets the response of k0
+    checkpoint in=a
+    key=k0 body=tea by=a~1/pay retried=a -> gets its response
+    end -> no mark`,
+    'a reopened request stays open for its call after the node is renamed': `
+    body=tea by=a/pay retried=a -> sent, 201
+    checkpoint in=a
+    try a~1
+    checkpoint in=a
+    body=tea by=c~1/pay retried=c was=a/pay -> gets the response of #1`,
+    'a restart for a wrong reuse does not let another call replace its request': `
+    key=k1 body=ten by=c -> sent, 201
+    retry
+    key=k2 body=five by=a -> sent, 201
+    key=k0 body=ten by=b -> gets the response of k1
+    key=k1 body=ten by=c -> restart
+    restart
+    key=k3 body=ten by=a -> stop: replaced of k2`,
     'two own keys are two requests': `
     key=t1 body=refund -> sent, 201
     key=t2 body=refund -> sent, lost

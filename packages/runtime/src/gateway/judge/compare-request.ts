@@ -45,6 +45,8 @@ export interface Related {
   readonly reusedByKey: (one: EarlierRequest) => string | undefined;
   /** Whether an earlier attempt has shown that the run will make this exact request again. */
   readonly isExpectedAgain: (one: EarlierRequest) => boolean;
+  /** Whether an earlier attempt has restarted because the request's call had reused a response. */
+  readonly hasReusedWrongly: boolean;
   /** Whether the request is open because a node's `retry` has replaced its call in this attempt. */
   readonly isOfEarlierTry: (one: EarlierRequest) => boolean;
   /** Some requests of the failed run were not kept. */
@@ -249,7 +251,8 @@ function asKeylessRepeat(request: KeyedRequest, related: Related): Comparison | 
   if (!related.sendsAll && (hasActed || isInFlight(state))) {
     const response = reusableResponse(request, earlier);
     // The response of another call is only lent, since that call may still come for it.
-    return response !== undefined && own.length > 0
+    const isOwn = own.length > 0 && earlier.committedUse !== 'response-reused';
+    return response !== undefined && isOwn
       ? { type: 'answered', earlier, response }
       : { type: 'conflict', mismatch: { kind: 'moved', earlier }, response };
   }
@@ -267,8 +270,8 @@ function asKeylessRepeat(request: KeyedRequest, related: Related): Comparison | 
  */
 function asReplacement(related: Related): Comparison | undefined {
   const { ofCall, withContent, isAbandoned, isExpectedAgain, sendsAll } = related;
-  // The run has restarted in order to send this content, for which it had reused the wrong response.
-  if (withContent.some(isExpectedAgain)) return undefined;
+  // The run has restarted in order to send this content, for which the call had reused the wrong response.
+  if (related.hasReusedWrongly && withContent.some(isExpectedAgain)) return undefined;
   const earlier = ofCall.find(
     (one) =>
       isAbandoned(one) &&

@@ -8,6 +8,7 @@ import type {
   KeyedRequest,
   RequestClaim,
 } from '../../protocol/values/keyed-requests.ts';
+import { isInLaterTry } from './later-tries.ts';
 import {
   accountOf,
   denialOf,
@@ -59,11 +60,20 @@ export interface EarlierRequest extends Omit<KeptRequest, OfState | Renamed> {
 export const keyAtHost = (host: string, text: string): string =>
   tagOfText(`${host.toLowerCase()} ${text}`);
 
+export type OfCall = Pick<KeyedRequest, 'keyPath' | 'call'>;
+
 /** Names a request's call in every attempt and retry, even if its item has moved or its node was renamed. */
-export const keyPathOfRequest = ({
-  keyPath,
-  call,
-}: Pick<KeyedRequest, 'keyPath' | 'call'>): string => keyPath ?? pathOfCallName(call);
+export const keyPathOfRequest = ({ keyPath, call }: OfCall): string =>
+  keyPath ?? pathOfCallName(call);
+
+/**
+ * A node's `retry` opens a committed request only for its own later try. That try may find the committed
+ * writes and skip the request, so another call that reused the response would never be acted on. If the node
+ * was renamed during that try, only the key path still identifies the call.
+ */
+export const isReopenedFor = (asker: OfCall, committed: EarlierRequest): boolean =>
+  isInLaterTry(asker.call, committed.call) ||
+  (committed.isReopened === true && keyPathOfRequest(asker) === keyPathOfRequest(committed));
 
 export const idOfRequest = ({ key, digest }: Pick<KeyedRequest, 'key' | 'digest'>): string =>
   tagOfText(`${key} ${digest}`);

@@ -19,13 +19,15 @@ import {
   type EarlierRequest,
   fromStored,
   idOfRequest,
+  isReopenedFor,
   keyPathOfRequest,
+  type OfCall,
   type RequestStatus,
   toStored,
   type Use,
   useOfStored,
 } from './earlier-request.ts';
-import { isInLaterTry, LaterTries } from './later-tries.ts';
+import { LaterTries } from './later-tries.ts';
 import {
   accountOf,
   afterFlight,
@@ -253,36 +255,32 @@ export class KeyedRequests {
   relatedTo(
     request: Pick<KeyedRequest, 'key' | 'digest' | 'keyPath' | 'call'>,
     attempt: string,
-  ): Omit<Related, 'isExpectedAgain' | 'wasNotFound' | 'sendsAll'> {
+  ): Omit<Related, 'isExpectedAgain' | 'hasReusedWrongly' | 'wasNotFound' | 'sendsAll'> {
     return {
       same: this.#entries.get(idOfRequest(request)),
       withContent: this.#byDigest.get(request.digest) ?? [],
       withKey: this.#byKey.get(request.key) ?? [],
       // Only a restart can abandon a request.
       ofCall: this.#tries.size > 1 ? (this.#byKeyPath.get(keyPathOfRequest(request)) ?? []) : [],
-      statusOf: (one) => this.statusOf(one, attempt, request.call),
+      statusOf: (one) => this.statusOf(one, attempt, request),
       isAbandoned: (one) => this.#isAbandoned(one, attempt),
-      reusedByKey: (one) => this.#reusedByKey(one, attempt, request.call),
+      reusedByKey: (one) => this.#reusedByKey(one, attempt, request),
       isOfEarlierTry: (one) => this.#isOfEarlierTry(one, attempt),
       isIncomplete: this.inherited.isIncomplete === true,
     };
   }
 
-  /**
-   * A node's `retry` opens a committed request only for its own later try. That try may find the committed
-   * writes and skip the request, so another call that reused the response would never be acted on.
-   * @param call the call that asks; without it, the request is open if it is open for any call
-   */
-  statusOf({ id }: Pick<EarlierRequest, 'id'>, attempt: string, call?: string): RequestStatus {
+  /** @param asker the request for whose call it must be open; without it, any call counts */
+  statusOf({ id }: Pick<EarlierRequest, 'id'>, attempt: string, asker?: OfCall): RequestStatus {
     const entry = this.#entries.get(id);
     if (entry === undefined) return 'repeated';
     const claim = this.claimOn(entry, attempt);
     if (claim !== undefined) return claim.use;
     if (entry.committedUse === undefined) return 'open';
     const isOpen =
-      call === undefined
+      asker === undefined
         ? entry.isReopened === true || this.#isReplaced(entry.call, attempt)
-        : isInLaterTry(call, entry.call);
+        : isReopenedFor(asker, entry);
     if (isOpen) return 'open';
     return entry.committedUse === 'response-reused' ? 'reuse-committed' : 'repeated';
   }
@@ -293,8 +291,8 @@ export class KeyedRequests {
     return textOfKeyedRequests({ requests: Array.from(sent, toStored), ...more });
   }
 
-  #reusedByKey(earlier: EarlierRequest, attempt: string, call: string): string | undefined {
-    const status = this.statusOf(earlier, attempt, call);
+  #reusedByKey(earlier: EarlierRequest, attempt: string, asker: OfCall): string | undefined {
+    const status = this.statusOf(earlier, attempt, asker);
     if (status !== 'response-reused')
       return status === 'reuse-committed' ? earlier.reusedByKey : undefined;
     const entry = this.#entries.get(earlier.id);

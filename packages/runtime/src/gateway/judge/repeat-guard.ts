@@ -23,7 +23,7 @@
  * Tests: repeat-guard.test.ts covers the decisions, compare-request.test.ts each branch of the comparison,
  * and keyed-requests.test.ts the outcomes.
  */
-import { type Failure, hashOfText, tagOfText } from '@stormglass/core';
+import { type Failure, hashOfText, pathOfCallName, tagOfText } from '@stormglass/core';
 import { MISMATCH_WAIT_MS } from '../../limits.ts';
 import type { Intent, ResponseRecord } from '../../ports/fetch-service.ts';
 import type { Timers } from '../../ports/timers.ts';
@@ -51,6 +51,7 @@ import {
   type Use,
 } from './earlier-request.ts';
 import { KeyedRequests } from './keyed-requests.ts';
+import { isInLaterTry } from './later-tries.ts';
 import { failureOfStopped, stoppedRequestOf } from './mismatch-texts.ts';
 import { receiptOfLookup } from './receipts.ts';
 import { isInFlight } from './request-state.ts';
@@ -83,12 +84,14 @@ interface ToDescribe {
   readonly key: RequestKey;
   /** Names the segment and the attempt. */
   readonly origin: string;
-  readonly attempt: number;
   readonly host: string;
   /** The URL of the last safe request to that host. */
   readonly lookup: string | undefined;
   readonly digestOf: (request: FetchRequest) => string;
 }
+
+/** Up to eight characters, without the closing quote of a structured header. */
+const END_OF_KEY = /[^"]{0,8}(?="?$)/u;
 
 const NOT_FOUND = new Set([404, 410]);
 
@@ -104,6 +107,8 @@ export class RepeatGuard {
   readonly #timers: Timers;
   /** The requests that an attempt had repeated before it restarted because of a wrong reuse. */
   readonly #expectedAgain = new Set<string>();
+  /** The paths of the calls that had reused those responses. */
+  readonly #wrongReusers = new Set<string>();
   /** The attempt and the digest of each URL that was last answered with "not found". */
   readonly #notFound = new Set<string>();
   /** By `key`, the idempotency keys that {@link describe} has put in place of a request's own. */
@@ -127,16 +132,15 @@ export class RepeatGuard {
    * as a repeat, so it is described and sent under a new key, which is the same in every attempt.
    */
   describe(toDescribe: ToDescribe): KeyedRequest {
-    const { request, key, attempt } = toDescribe;
+    const { request, key } = toDescribe;
     const described = this.#describe(toDescribe);
     const same = this.requests.get(idOfRequest(described));
-    if (same === undefined || idempotencyHeaderOf(request) === '') return described;
-    this.requests.noteCall(this.tagOf(attempt), key.call);
-    if (this.requests.statusOf(same, this.tagOf(attempt), key.call) !== 'reuse-committed')
-      return described;
+    const isTaken = same?.committedUse === 'response-reused' && !isInLaterTry(key.call, same.call);
+    if (!isTaken || idempotencyHeaderOf(request) === '') return described;
+    // Other runs may use a key of the author's too, so it alone would not make the new key unique.
+    const unique = hasOwnKey(described) ? `${same.key} ${same.reusedByKey}` : same.key;
     // Only the end changes, because a service may require a UUID or limit the length.
-    const end = digitsOf(hashOfText(`${same.key} ${same.reusedByKey}`));
-    const text = key.text.slice(0, -end.length) + end;
+    const text = key.text.replace(END_OF_KEY, digitsOf(hashOfText(unique)));
     this.#newKeys.set(keyAtHost(described.host, text), text);
     return this.describe({ ...toDescribe, key: { ...key, text } });
   }
@@ -353,6 +357,7 @@ export class RepeatGuard {
     this.requests.noteCall(tag, request.call);
     return compareRequest(request, {
       ...this.requests.relatedTo(request, tag),
+      hasReusedWrongly: this.#wrongReusers.has(pathOfCallName(request.call)),
       isExpectedAgain: ({ id }) => this.#expectedAgain.has(id),
       wasNotFound: ({ lookup, wasLookedUpAgain }) =>
         wasLookedUpAgain === true && this.#notFound.has(`${tag} ${lookup}`),
@@ -367,6 +372,8 @@ export class RepeatGuard {
   #restartFor(reused: EarlierRequest, attempt: number): Decision {
     const { withContent, statusOf } = this.requests.relatedTo(reused, this.tagOf(attempt));
     this.#expectedAgain.add(reused.id);
+    for (const { call } of this.requests.claimsIn(reused, this.tagOf(attempt)))
+      this.#wrongReusers.add(pathOfCallName(call));
     for (const earlier of withContent)
       if (earlier.committedUse === undefined && statusOf(earlier) === 'repeated')
         this.#expectedAgain.add(earlier.id);

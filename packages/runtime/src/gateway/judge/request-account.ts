@@ -257,7 +257,7 @@ export class RequestAccount {
       const status = this.#requests.statusOf(request, attempt);
       const needsPerson = this.#needsPerson(request);
       const accounted = { ...request, ...this.#accountOf(request, needsPerson) };
-      if (status === 'open') {
+      if (status === 'open' || (status === 'response-reused' && this.#wasDropped(request))) {
         const isReopened = request.committedUse === undefined ? undefined : true;
         left.push(toStored({ ...accounted, isReopened }));
         continue;
@@ -280,6 +280,13 @@ export class RequestAccount {
       else if (isInDoubt(afterFlight(request.state))) doubted.set(request.digest, short);
     }
     return [...left, ...doubted.values()];
+  }
+
+  /** Whether the service has acted, and no call that this segment commits has received the response. */
+  #wasDropped({ id, state: { effect } }: EarlierRequest): boolean {
+    return (
+      effect.delivery === 'acted' && this.#receipts?.has(receiptOfEffect(id, effect)) === false
+    );
   }
 
   /** The fields that carry a request's accounting state over to the next segment. */

@@ -258,7 +258,10 @@ const SHORTER: readonly ((all: KeptRequest[], excess: number) => KeptRequest[])[
   (all) => all.map((one) => ({ ...one, body: undefined })),
   withFewerResponses,
   (all) => all.map((one) => ({ ...one, url: '', idempotencyKey: '' })),
-  (all) => all.filter((one) => one.committed === undefined || !one.isAccountedFor),
+  (all) =>
+    all.filter(
+      (one) => one.committed === undefined || one.isReopened === true || !one.isAccountedFor,
+    ),
 ];
 
 export function textOfKeyedRequests(kept: KeptKeyedRequests): string {
