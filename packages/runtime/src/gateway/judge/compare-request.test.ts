@@ -178,6 +178,12 @@ test.each(
     key=k1 body=ten by=c -> restart
     restart
     key=k3 body=ten by=a -> stop: replaced of k2`,
+    'a request whose repeat the service has rejected for good does not stop an equal one': `
+    key=k0 body=tea by=a -> sent, lost
+    key=k0 body=tea by=a -> sent, 402
+    retry
+    key=k1 body=tea by=b -> sent, 201
+    end -> no mark`,
     'two own keys are two requests': `
     key=t1 body=refund -> sent, 201
     key=t2 body=refund -> sent, lost

@@ -164,6 +164,8 @@ function asMoved(request: KeyedRequest, related: Related): Comparison | undefine
     (earlier) =>
       mayBeSameThing(request, earlier, related) &&
       earlier.state.effect.delivery !== 'rejected' &&
+      // Without a key, the rejection of a repeat says nothing about the first request.
+      (denialOf(earlier.state.effect) !== 'rejected' || earlier.isKeyless === true) &&
       related.statusOf(earlier) === 'open' &&
       (!hasFailedItsTry(earlier, related) || mayTakeKeyOf(request, earlier, related)) &&
       !related.isExpectedAgain(earlier),
