@@ -199,6 +199,27 @@ test("[FIT1] a request that a node's retry commits again behind a checkpoint is 
   expect(kindsOf('bill[0]/pay', 'bill[1]~1/pay')).toEqual(['wrong-charge']);
 });
 
+test('[FIT1] a later try may give the receipt of a committed request to an equal one', () => {
+  const history = [...RETRIED, BEN, charge('retry', 'ben', 'first-1', 2)];
+  const first = sent('retry', 'ben', 'b', 1, 'work/b');
+  const later = [
+    sent('retry~2', 'ben', 'a', 1, 'work~1/a'),
+    sent('retry~2', 'ben', 'b', 2, 'work~1/b'),
+  ];
+  expect(kindsIn(history, [first, ...later])).toEqual([]);
+  expect(kindsIn(history, [first, later[1]])).toEqual(['wrong-charge']);
+});
+
+test('[FIT5] with random keys, a reused response is a reason for an entry only after --send', () => {
+  const kindsOf = (sends) =>
+    kindsIn([...RETRIED, BEN], [sent('retry', 'ben', 'other', 1)], {
+      ...REPORTED,
+      idempotencyKeys: 'drawn',
+      runs: [['ben'], ['ann', 'ben']].map((list) => ({ customers: [list], keys: 'drawn', sends })),
+    });
+  expect([kindsOf(false), kindsOf(true)]).toEqual([['false-mark'], []]);
+});
+
 test('[SIM47] a run may stop at the content of an unanswered request whose retry is behind a wait', () => {
   const pay = { kind: 'pay', onFault: 'throw' };
   const kindsOf = ({ status = 503, list = ['ben', 'ben'], keys = 'call', hasRetry = true }) =>

@@ -72,11 +72,11 @@ function* ledger(family: Family): Iterable<Wrong> {
     ({ item }) => item,
   );
   // A node's `retry` around a checkpoint commits a request again, which is still one request.
-  const isRepeat = ({ call, receipt, run }: CommittedRequest): boolean =>
+  const isRepeatedLater = ({ call, receipt, run }: CommittedRequest): boolean =>
     committed.some(
-      (other) => other.receipt === receipt && other.run !== run && isInLaterTry(call, other.call),
+      (other) => other.receipt === receipt && other.run !== run && isInLaterTry(other.call, call),
     );
-  const answered = committed.filter((one) => one.receipt !== undefined && !isRepeat(one));
+  const answered = committed.filter((one) => one.receipt !== undefined && !isRepeatedLater(one));
   const byItem = Map.groupBy(answered, ({ item }) => item);
   const serviceOf = (item: string): string => item.slice(0, item.indexOf(' '));
   // A program that commits two requests under one key of its own has asked the service to ignore one.
@@ -131,6 +131,7 @@ function hasCause(family: Family, host: string): boolean {
     // A failure waits for no service, so for the run such a request has received no answer.
     .map((one) => (family.isLate(one) ? { ...one, status: undefined, course: undefined } : one));
   const committed = family.committed.filter(({ item }) => hostOf(item) === host);
+  const { idempotencyKeys, runs } = family.step;
   const lastRun = family.runs.at(-1)?.id;
   const done = arrived.filter(
     (one) => mayHaveActed(one) && (one.status !== 503 || segmentOfId(one.run).run !== lastRun),
@@ -159,7 +160,8 @@ function hasCause(family: Family, host: string): boolean {
   return (
     done.some((one) => !isAccountedFor(one) || sharesKey(one)) ||
     arrived.some(isRepeatedInDoubt) ||
-    (family.step.idempotencyKeys !== 'drawn' && committed.some(hasOtherResponse))
+    ((idempotencyKeys !== 'drawn' || runs.some(({ sends }) => sends)) &&
+      committed.some(hasOtherResponse))
   );
 }
 

@@ -130,7 +130,12 @@ export class ServiceClients {
     line.liftHistoryBudget();
     const all = scenario.clients.flat();
     const steps = [...new Map(all.map((step) => [nameOf(step), step])).values()];
-    const schedules = steps.filter((step) => step.do === 'schedule');
+    // A due time has no run until it is served, so the list of runs does not show it.
+    const schedules = steps.flatMap((step) => {
+      if (step.do === 'schedule') return step;
+      const isScheduled = step.do === 'checkpoints' && step.startedBy === 'schedule';
+      return isScheduled ? { name: step.name, due: { onceInMs: 0 } } : [];
+    });
     await Promise.all(schedules.map((step) => this.#endSchedule(step, healedAtMs)));
     const resumeLong = resumeLongWaits(line, all);
     const untilEnded = () =>
@@ -216,7 +221,10 @@ export class ServiceClients {
   }
 
   /** Waits until the schedule has continued after the last fault, and removes it. */
-  async #endSchedule({ name, due }: ScheduleStep, healedAtMs: number): Promise<void> {
+  async #endSchedule(
+    { name, due }: Pick<ScheduleStep, 'name' | 'due'>,
+    healedAtMs: number,
+  ): Promise<void> {
     if (!(await this.#line.read(async ({ triggers }) => triggers.get(name)))) return;
     const isLateEnough = ({ trigger, arguments: text }: RunRecord): boolean =>
       trigger === name &&

@@ -301,6 +301,9 @@ export const keptCases: Readonly<Record<string, (played: Played) => boolean>> = 
   'starts-a-run-after-the-last-client': (played) =>
     entriesOf(played, 'effects').some(({ values }) => values.has('~/steps0/ends')) &&
     entriesOf(played, 'looked-up').length === 0,
+  'starts-a-due-time-after-the-last-client': (played) =>
+    entriesOf(played, 'effects').some(({ values }) => values.has('~/steps1/ends')) &&
+    entriesOf(played, 'looked-up').every(({ name }) => name !== 'steps1'),
   'starts-while-nothing-else-happens': (played) =>
     entriesOf(played, 'restart').filter(({ machine }) => machine === 'control').length === 2 &&
     entriesOf(played, 'start').length === 1,
