@@ -184,6 +184,15 @@ test.each(
     retry
     key=k1 body=tea by=b -> sent, 201
     end -> no mark`,
+    'a call that gets the kept response ends the doubt of an unanswered repeat': `
+    key=k0 body=tea by=a -> sent, 201
+    retry send
+    key=k0 body=tea by=a -> sent, lost
+    retry
+    key=k0 body=tea by=a -> gets its response
+    checkpoint
+    key=k1 body=tea by=b -> sent, 201
+    end -> no mark`,
     'two own keys are two requests': `
     key=t1 body=refund -> sent, 201
     key=t2 body=refund -> sent, lost

@@ -182,6 +182,9 @@ export class KeyedRequests {
     );
     if (isKnown) return false;
     claims.push({ ...claim, use, reusedByKey: lentTo });
+    // This segment has not sent the request, so the call has received its kept response.
+    if (entry.lastOrdinal === 0 && entry.response !== undefined)
+      entry.state = { ...entry.state, reply: 'received' };
     this.#noteCorrected(entry, claim.attempt);
     return true;
   }
