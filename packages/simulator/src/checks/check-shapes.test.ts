@@ -132,13 +132,13 @@ test('[FIT3] an entry is no fault where a request is dropped, or its keys are no
     expect([wrong, right]).toEqual([['needless-mark'], []]);
 });
 
-test('[FIT3] a retry around a wait may leave a rejected request open only if its outcome is lost', () => {
+test('[FIT3] a retry may leave a rejected request open only if its outcome is lost', () => {
   const rejected = { ...charge('retry', 'ben', 'first-0', undefined, false), status: 400 };
   const kindsOf = (faults, more) =>
     kindsIn([...faults, ...RETRIED, BEN, rejected], [], {
       ...REPORTED,
       later: ['ben'],
-      shape: { kind: 'wait', hasRetry: true, inner: { kind: 'pay', onFault: 'throw' } },
+      shape: { kind: 'pay', onFault: 'throw', hasRetry: true },
       ...more,
     });
   expect(kindsOf([CRASH], { correctsBody: true })).toEqual([]);

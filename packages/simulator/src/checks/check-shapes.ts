@@ -226,9 +226,10 @@ function isOrdinary({ step, wasInterrupted, arrived, isLate }: Family): boolean 
   if (takesNumbers && shapes.some(isParallel)) return false;
   // A node's `retry` takes new numbers for what a checkpoint has committed.
   if (takesNumbers && shapes.some(retriesAroundWait)) return false;
-  // It also repeats a rejected request. A fault may hide that outcome, and the next attempt need no retry.
+  // A `retry` repeats a rejected request. A fault may hide that outcome, and the next attempt need no retry.
   const hasLostOutcome = wasInterrupted || arrived.some(isLate);
-  if (step.correctsBody === true && hasLostOutcome && shapes.some(retriesAroundWait)) return false;
+  if (step.correctsBody === true && hasLostOutcome && shapes.some((one) => one.hasRetry))
+    return false;
   // A further round has another key, and takes another number.
   const hasRounds = shapes.some(
     (candidate) => candidate.kind === 'pay' && candidate.onFault === 'round',
