@@ -193,6 +193,34 @@ test.each(
     checkpoint
     key=k1 body=tea by=b -> sent, 201
     end -> no mark`,
+    'but not if that call does not commit': `
+    key=k0 body=tea by=a/pay retried=a -> sent, 201
+    key=k0 body=tea by=a/pay retried=a -> sent, lost
+    checkpoint in=a
+    key=k0 body=tea by=a~1/pay retried=a -> gets its response
+    restart
+    key=k1 body=tea by=a/again retried=a -> sent as after-doubt, 201
+    end -> after-doubt`,
+    'the rejection of a repeat without a key says nothing about a request with one': `
+    key=k0 body=tea by=a -> sent, lost
+    retry
+    body=tea by=a -> sent as after-doubt, 422
+    retry
+    key=ann body=tea by=a -> stop: moved of k0`,
+    "a key of the author's is never replaced, since other runs may use it too": `
+    key=ann body=tea by=a -> sent, 201
+    retry
+    key=x body=tea by=b -> gets the response of ann
+    checkpoint
+    key=ann body=tea by=a -> stop: reused-key of ann`,
+    'a request keeps its new key in a later try around both calls': `
+    key=k0 body=tea by=o/a retried=o -> sent, 201
+    retry
+    key=k1 body=tea by=o/b retried=o -> gets the response of k0
+    checkpoint in=o
+    key=k0 body=tea by=o/a retried=o -> sent under a new key, 429
+    key=k0 body=tea by=o~1/a retried=o -> sent under a new key as moved, 201
+    key=k1 body=tea by=o~1/b retried=o -> gets the response of k0`,
     'two own keys are two requests': `
     key=t1 body=refund -> sent, 201
     key=t2 body=refund -> sent, lost

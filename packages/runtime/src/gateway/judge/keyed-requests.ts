@@ -33,6 +33,7 @@ import {
   afterFlight,
   afterOutcome,
   afterSending,
+  denialOf,
   type Effect,
   isInFlight,
   knownDeliveryOf,
@@ -51,6 +52,8 @@ interface Claim extends Pick<RequestClaim, 'attempt' | 'call' | 'retriedIn'> {
 interface Sending {
   readonly entry: EarlierRequest;
   readonly keepsResponse: boolean;
+  /** The request has a key, and this repeat has none, so the service cannot connect the two. */
+  readonly lacksKey: boolean;
   /** The request's effect before this transmission. `undefined` for the first transmission. */
   readonly before: Effect | undefined;
 }
@@ -127,6 +130,7 @@ export class KeyedRequests {
     const sending = {
       entry,
       keepsResponse: request.keepsResponse === true,
+      lacksKey: request.isKeyless === true && entry.isKeyless !== true,
       before: known?.state.effect,
     };
     this.#sendings.set(ordinal, sending);
@@ -145,8 +149,10 @@ export class KeyedRequests {
   noteOutcome(ordinal: number, outcome: FetchOutcome, hasCallEnded = false): void {
     const sending = this.#sendings.get(ordinal);
     if (sending === undefined) return;
-    const { entry, before, keepsResponse } = sending;
+    const { entry, before, keepsResponse, lacksKey } = sending;
     entry.state = afterOutcome(entry.state, before, outcome, hasCallEnded);
+    if (lacksKey && before !== undefined && denialOf(entry.state.effect) === 'rejected')
+      entry.state = { ...entry.state, effect: before };
     if (entry.state.effect.delivery !== knownDeliveryOf(outcome)) return;
     entry.status = outcome.type === 'response' ? outcome.status : undefined;
     if (!keepsResponse || !isWholeSuccess(outcome)) return;
@@ -182,9 +188,6 @@ export class KeyedRequests {
     );
     if (isKnown) return false;
     claims.push({ ...claim, use, reusedByKey: lentTo });
-    // This segment has not sent the request, so the call has received its kept response.
-    if (entry.lastOrdinal === 0 && entry.response !== undefined)
-      entry.state = { ...entry.state, reply: 'received' };
     this.#noteCorrected(entry, claim.attempt);
     return true;
   }

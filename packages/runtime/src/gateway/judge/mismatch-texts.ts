@@ -54,7 +54,7 @@ function remedyOf(
       `the original data, or ${SEND}.`
     );
   if (earlier.id === idOfRequest(request))
-    return 'Send the key in the header Idempotency-Key, and retry. The request is then sent under a new key.';
+    return 'Give this request another idempotency key, and retry.';
   if (kind === 'moved')
     return (
       'Retry with that request under its original key, so that the service can detect the ' +

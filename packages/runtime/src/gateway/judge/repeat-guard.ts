@@ -51,7 +51,6 @@ import {
   type Use,
 } from './earlier-request.ts';
 import { KeyedRequests } from './keyed-requests.ts';
-import { isInLaterTry } from './later-tries.ts';
 import { failureOfStopped, stoppedRequestOf } from './mismatch-texts.ts';
 import { receiptOfLookup } from './receipts.ts';
 import { isInFlight } from './request-state.ts';
@@ -135,12 +134,11 @@ export class RepeatGuard {
     const { request, key } = toDescribe;
     const described = this.#describe(toDescribe);
     const same = this.requests.get(idOfRequest(described));
-    const isTaken = same?.committedUse === 'response-reused' && !isInLaterTry(key.call, same.call);
-    if (!isTaken || idempotencyHeaderOf(request) === '') return described;
-    // Other runs may use a key of the author's too, so it alone would not make the new key unique.
-    const unique = hasOwnKey(described) ? `${same.key} ${same.reusedByKey}` : same.key;
+    if (same?.committedUse !== 'response-reused') return described;
+    // Other runs may use a key of the author's too, and would derive the same new key from it.
+    if (hasOwnKey(described) || idempotencyHeaderOf(request) === '') return described;
     // Only the end changes, because a service may require a UUID or limit the length.
-    const text = key.text.replace(END_OF_KEY, digitsOf(hashOfText(unique)));
+    const text = key.text.replace(END_OF_KEY, digitsOf(hashOfText(same.key)));
     this.#newKeys.set(keyAtHost(described.host, text), text);
     return this.describe({ ...toDescribe, key: { ...key, text } });
   }

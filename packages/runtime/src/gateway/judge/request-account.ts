@@ -27,6 +27,7 @@ import {
   effectOf,
   isAccountedFor,
   isInDoubt,
+  type RequestState,
   wasReported,
 } from './request-state.ts';
 import { UnfinishedCalls } from './unfinished-calls.ts';
@@ -277,7 +278,7 @@ export class RequestAccount {
       const short = { ...kept, body: undefined, response: undefined };
       if (calls.isInProgress(retriedIn) || committedUse === 'response-reused') left.push(kept);
       else if (needsPerson) left.push(short);
-      else if (isInDoubt(afterFlight(request.state))) doubted.set(request.digest, short);
+      else if (isInDoubt(this.#stateAtEnd(request))) doubted.set(request.digest, short);
     }
     return [...left, ...doubted.values()];
   }
@@ -287,6 +288,13 @@ export class RequestAccount {
     return (
       effect.delivery === 'acted' && this.#receipts?.has(receiptOfEffect(id, effect)) === false
     );
+  }
+
+  /** A committed call that has received the kept response ends the doubt of an earlier segment or run. */
+  #stateAtEnd({ id, state, lastOrdinal }: EarlierRequest): RequestState {
+    const isReceived =
+      lastOrdinal === 0 && this.#receipts?.has(receiptOfEffect(id, effectOf('acted'))) === true;
+    return isReceived ? { ...state, reply: 'received' } : afterFlight(state);
   }
 
   /** The fields that carry a request's accounting state over to the next segment. */
@@ -300,7 +308,7 @@ export class RequestAccount {
       wasReported: needsPerson && !this.#mayComeAgain(request),
     });
     return {
-      state: { ...request.state, account },
+      state: { ...this.#stateAtEnd(request), account },
       ...(needsPerson && isReplaced && { lookup: undefined, wasLookedUpAgain: undefined }),
     };
   }
@@ -339,9 +347,7 @@ export class RequestAccount {
     if (other === undefined) return false;
     // `other === request` means that the request was sent again without a key.
     if (kind === 'after-doubt')
-      return (
-        other === request || (isInDoubt(afterFlight(other.state)) && this.#mayHaveActed(other))
-      );
+      return other === request || (isInDoubt(this.#stateAtEnd(other)) && this.#mayHaveActed(other));
     // Here it means that a committed call reused the response to this exact request.
     return other === request || this.#requests.statusOf(other, this.#end.attempt) !== 'repeated';
   }
