@@ -71,8 +71,19 @@ test('a probe that is killed from outside neither weakens the jail nor gives it 
   // Only the strictest variant is killed, so a weaker one would pass.
   await usePath(ONLY_WITHOUT_A_USER_NAMESPACE.replace('exit 1', 'kill -KILL $$$$'));
   await expect(openJail({ codePaths: [], log: SILENT_LOG })).rejects.toThrow(
-    'the test of bubblewrap could not finish (SIGKILL)',
+    'did not finish in 3 tries (it was killed)',
   );
+});
+
+test('a probe that is killed once is repeated', async () => {
+  const killsOnce = '#!/bin/sh\n[ -e "$0.killed" ] || { : > "$0.killed"; kill -KILL $$; }\n';
+  const { jail } = await openWithLog(await usePath(killsOnce + RUNS_THE_COMMAND));
+  expect(jail?.wrap(['node'], { environment: {} })).toContain('--uid');
+});
+
+test('a bubblewrap that can never be started is no jail', async () => {
+  const { warnings } = await openWithLog(await usePath('#!/no/such/interpreter\n'));
+  expect(warnings).toEqual(['bubblewrap does not work here: workers run without a jail']);
 });
 
 /** Bubblewrap's arguments for a container: user 1000, and a /proc of which a part is masked. */

@@ -13,7 +13,7 @@ import {
   succeed,
 } from '@stormglass/core';
 import { SILENT_LOG } from '../log.ts';
-import { NoJail, openJail } from '../processes/jail.ts';
+import { JailUntested, NoJail, openJail } from '../processes/jail.ts';
 import type { PythonSetup } from '../processes/python-setup.ts';
 import { checkImports, checkSyntax, type CodeToCheck } from './check-code.ts';
 import { Environments } from './environments.ts';
@@ -101,15 +101,16 @@ function pythonOf(
   };
 }
 
-/** Fails as `unsupported-language`, with the cause and its remedy. */
+/** Fails as `unsupported-language` with the cause and its remedy, or as `unavailable` if that may pass. */
 export async function openPython(settings: PythonSettings): Promise<Result<Python>> {
   const { command, runtimePath, devices, dataDir } = settings;
   // First, because on macOS a missing Python opens a dialog.
   const options = { codePaths: [], limitsTmp: true, isRequired: true, log: SILENT_LOG };
   const opened = await openJail(options).catch((error: unknown) => {
-    if (error instanceof NoJail) return error;
+    if (error instanceof NoJail || error instanceof JailUntested) return error;
     throw error;
   });
+  if (opened instanceof JailUntested) return fail({ type: 'unavailable', detail: opened.message });
   if (opened instanceof NoJail && !settings.mayRunUnjailed)
     return refuse(
       `This machine has no jail, because ${opened.message}. ${opened.remedy} ` +

@@ -1,5 +1,5 @@
 /**
- * Looks for this machine's Python when it is first needed, and only once.
+ * Looks for this machine's Python when it is first needed, and again only after a temporary failure.
  */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -16,15 +16,17 @@ export type LoadPython = () => Promise<Result<Python>>;
 export function pythonLoaderOf({ python, dataDir, arePackagesOffline }: Config): LoadPython {
   let loading: ReturnType<LoadPython> | undefined;
   return () =>
-    (loading ??= import('@stormglass/node/python').then(({ openPython }) =>
-      openPython({
+    (loading ??= import('@stormglass/node/python').then(async ({ openPython }) => {
+      const opened = await openPython({
         ...python,
         runtimePath: fileURLToPath(RUNTIME),
         dataDir,
         packagesFolder: join(dataDir, PACKAGES_FOLDER),
         isOffline: arePackagesOffline,
-      }),
-    ));
+      });
+      if (!opened.ok && opened.failure.type === 'unavailable') loading = undefined;
+      return opened;
+    }));
 }
 
 /** `undefined` if the machine cannot run Python functions. */

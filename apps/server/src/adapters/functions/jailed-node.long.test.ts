@@ -19,7 +19,7 @@ test('a build does not run without its jail because the probe was killed', async
     node.run(['--version'], { environment: {}, readPaths: [], timeLimitMs: 60_000 });
   expect(await run()).toMatchObject({
     status: 'not-started',
-    reason: expect.stringContaining('could not finish'),
+    reason: expect.stringContaining('did not finish'),
   });
 
   await useBubblewrap('while [ "$1" != -- ]; do shift; done; shift; exec "$@"');
