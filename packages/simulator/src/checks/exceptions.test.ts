@@ -98,6 +98,17 @@ test('[SIM3] a scan leaves out a key only if a delete or an expiry may be its la
   expect(alarmsIn([commits('i', dotted('"x"', 'a 1')), scans(1)])).toEqual(['stale-get']);
 });
 
+test('[SIM3] of two writes with one timestamp, the expiring one counts only if it wins the tie', () => {
+  const alarmsWith = (lasting, expiring) =>
+    alarmsIn([
+      commits('i', stamped('"x"', 2, { writer: lasting })),
+      commits('j', stamped('"y"', 2, { writer: expiring, expiresAtMs: 5 })),
+      scans(1),
+    ]);
+  expect(alarmsWith('w1.2', 'w1.4')).toEqual([]);
+  expect(alarmsWith('w1.4', 'w1.2')).toEqual(['stale-get']);
+});
+
 test('[SIM4] a put without an answer, or with 503, may take effect or not', () => {
   for (const open of [
     [asks(1, valueOne), arrives(valueOne)],

@@ -9,6 +9,7 @@ import {
   clocksEqual,
   covers,
   isDeleted,
+  joinCopies,
   type Key,
   siblingsOf,
   type VectorClock,
@@ -22,8 +23,8 @@ interface RequiredVersion {
   /** The place in the history from which it binds. */
   readonly index: number;
   readonly version: VectorClock;
-  /** The version of the write itself, if that has a value which does not expire. */
-  readonly lasting: VectorClock | undefined;
+  /** The write itself, if it has a value which does not expire. */
+  readonly lasting: Capsule | undefined;
   /** Begins a sentence, such as "c1-2 had committed". */
   readonly by: string;
 }
@@ -36,6 +37,14 @@ export const isLasting = (capsule: Capsule): boolean =>
     ? siblingsOf(capsule).some(({ expiresAtMs }) => expiresAtMs === undefined)
     : !isDeleted(capsule);
 
+/** A worker whose clock is behind may repeat a timestamp after a crash. The writers then break the tie. */
+function replaces(lasting: Capsule, removal: Capsule): boolean {
+  const [own, other] = [versionOf(lasting), versionOf(removal)];
+  const isTie =
+    lasting.kind === 'register' && removal.kind === 'register' && clocksEqual(own, other);
+  return isTie ? isLasting(joinCopies(lasting, removal)) : covers(own, other);
+}
+
 export class KeyGeneration {
   readonly #key: Key;
   readonly #start: number;
@@ -43,8 +52,8 @@ export class KeyGeneration {
   readonly #held: Capsule | undefined;
   readonly #first: Capsule | undefined;
   readonly #required: RequiredVersion[] = [];
-  /** The versions of the deletes and expiring writes that were made, whatever became of them. */
-  readonly #removals: VectorClock[] = [];
+  /** The deletes and expiring writes that were made, whatever became of them. */
+  readonly #removals: Capsule[] = [];
   /** The ids of the writes of this generation and of all earlier ones. */
   readonly #made: Set<string>;
   /** The ids of the earlier writes that the start has not kept. */
@@ -64,12 +73,12 @@ export class KeyGeneration {
 
   noteMade(capsule: Capsule): void {
     for (const id of this.#idsOf(capsule)) this.#made.add(id);
-    if (!isLasting(capsule)) this.#removals.push(versionOf(capsule));
+    if (!isLasting(capsule)) this.#removals.push(capsule);
   }
 
   tell(index: number, by: string, capsule: Capsule, version = versionOf(capsule)): void {
     // The answer to a put may name a later version, and that may be a delete's.
-    const lasting = isLasting(capsule) ? versionOf(capsule) : undefined;
+    const lasting = isLasting(capsule) ? capsule : undefined;
     this.#required.push({ index, version, lasting, by });
   }
 
@@ -100,10 +109,12 @@ export class KeyGeneration {
 
   /** A scan may leave the key out only if some delete or expiry can have come after each required write. */
   whyListed(since: number): string | undefined {
-    const lasting = this.#required.filter((one) => one.index < since && one.lasting !== undefined);
     return reasonOf(
-      lasting.findLast((write) =>
-        this.#removals.every((removal) => covers(write.lasting ?? write.version, removal)),
+      this.#required.findLast(
+        ({ index, lasting }) =>
+          index < since &&
+          lasting !== undefined &&
+          this.#removals.every((removal) => replaces(lasting, removal)),
       ),
     );
   }
